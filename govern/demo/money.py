@@ -18,7 +18,9 @@ from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.queries.tariffs import list_assessments
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dunning.actions.sending import ask_sending, send_in_worker
+from govern.finance.dunning.actions.sending import note_posted as note_letter_posted
 from govern.finance.dunning.actions.terms import pause_reminders, set_terms
+from govern.finance.dunning.queries import list_notices
 from govern.finance.dunning.rules.schedule import Level, Terms
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.actions.sending import note_posted
@@ -142,6 +144,10 @@ def set_reminder_terms(world: World, bank_days: int | None) -> None:
 def send_reminders(world: World) -> None:
     run = ask_sending(world.staff(FINANCE))
     send_in_worker({"run": run.id})
+    # No mail server takes part in the story, and a reminder counts only once it has got out.
+    for notice in list_notices():
+        if notice.run_id == run.id:
+            note_letter_posted(world.staff(FINANCE), notice, on=notice.sent_on)
 
 
 def ask_for_instalments(world: World) -> None:

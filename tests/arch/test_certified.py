@@ -55,7 +55,7 @@ NOT_CERTIFIED = {
     "what a waiting mail is worded from": "account_notice",
     "only keeps an id from being given twice": "deleted_key",
     "a reminder on Home, which is worked out again every day": "year_to_correct",
-    "whom a mail has told already": "told_vote",
+    "whom a mail has told already": "told_vote told_suspension reminder_rule_start",
     "why the worker has to try again": "seal_failure",
     "signed by others, and verified by a check of its own": "cosignature",
     "what the servers know of each other": "server_event system_task last_check",

@@ -33,7 +33,7 @@ from govern.conduct.queries.verification import fingerprint
 from govern.extensions import db
 from govern.finance.banking.models import BankLine, LineBooking
 from govern.finance.dues.actions.payments import account_into
-from govern.finance.dues.models import OpenItem, Payment, Relief
+from govern.finance.dues.models import OpenItem, Payment, Relief, ReminderRuleStart
 from govern.finance.dues.queries.accounts import list_open_items, list_outdated, list_standing, load_facts, standing_of
 from govern.finance.invoices.rules.claims import DOCUMENT
 from govern.finance.ledger.queries.balances import balance_of, trial_balance
@@ -134,6 +134,10 @@ def test_its_balances_open_bills_and_voting_rights_stay(folder, tmp_path_factory
     lines = []
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
         assert not list_outdated(load_facts(None))
+        # Only the days before an upgrade keep their voting rights, so it is taken to come after all of these.
+        for start in db.session.scalars(select(ReminderRuleStart)):
+            assert start.first_on is not None
+            start.first_on = date(2028, 1, 1)
         for day in (date(2026, 6, 30), date(2026, 12, 31), date(2027, 12, 31)):
             for member_id, standing in sorted(list_standing(day).items()):
                 line = f"{day} {member_id} {standing.balance_minor} {'votes' if standing.good else 'suspended'}"

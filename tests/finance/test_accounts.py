@@ -55,6 +55,7 @@ from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.bookings import book_refund, book_return, confirm_entry, reopen, take_back
 from tests.support.dues import OTHER, SENDER, STAFF, TODAY, browse
 from tests.support.pages import refusal
+from tests.support.reminders import remind_debtors
 
 pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
 
@@ -86,6 +87,7 @@ def delegate_of(app, member):
 
 
 def test_who_pays_the_half_that_is_not_deferred_has_its_vote_and_owes_the_rest_later(four):
+    remind_debtors()
     member = four[0][0]
     grant(member, ReliefKind.WAIVER, percent=50)
     assert now(member) == (DUES, 780_00, False)
@@ -105,6 +107,7 @@ def test_a_deferral_that_was_paid_does_not_defer_the_next_invoice(four, go_to):
 
 
 def test_only_shares_that_bring_the_vote_back_are_offered(app, four):
+    remind_debtors()
     client = delegate_of(app, four[0][0])
     assert re.findall(r'<input[^>]*name="percent"[^>]*value="(\d+)"', client.get("/dues/restore").text) == ["100"]
     asked = {"percent": "25", "valid_to": "2027-03-31", "reason": "Flood"}
@@ -112,6 +115,7 @@ def test_only_shares_that_bring_the_vote_back_are_offered(app, four):
 
 
 def test_after_a_merger_the_successor_pays_once_and_nobody_owes_or_has_credit(app, four):
+    remind_debtors()
     (gone, heir, *_), invoices = four
     keys, invoice_id = (gone.id, heir.id), invoices[0].id
     merge_member(SYSTEM, gone, heir, on=TODAY, reason="One owner", document="Deed 7")
@@ -143,6 +147,7 @@ def test_a_member_that_has_merged_reads_an_invoice_as_moved_only_if_it_was_still
 
 
 def test_who_left_in_march_is_credited_three_quarters_and_a_debit_note_undoes_that(four):
+    remind_debtors()
     member, invoice = four[0][0], four[1][0]
     note = cancel_invoice(SYSTEM, invoice, reason="Left on 31 March", on=TODAY, amount_minor=1170_00)
     assert (now(member), balance_of(DUES_INCOME)) == ((390_00, 390_00, False), -(3 * DUES + 390_00))

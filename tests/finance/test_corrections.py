@@ -50,6 +50,7 @@ from tests.support.bookings import (
 )
 from tests.support.dues import on_day
 from tests.support.mailbox import Mailbox
+from tests.support.reminders import remind_debtors
 
 pytestmark = pytest.mark.ci
 
@@ -292,6 +293,7 @@ def test_an_overpayment_is_a_prepayment_until_the_next_invoice_even_if_it_is_rec
 
 @pytest.mark.parametrize("has_left", [False, True])
 def test_only_a_member_is_promised_its_vote_back(app, clinic, has_left):
+    remind_debtors()
     factories.delegate(clinic)
     if has_left:
         move_member(SYSTEM, clinic, MemberStatus.RESIGNED, on=today_here(), reason="Closed")

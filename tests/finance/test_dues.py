@@ -30,6 +30,7 @@ from govern.people.members.models import UnitReport
 from govern.people.members.rules.status import MemberStatus
 from tests.support import banking, factories
 from tests.support.dues import EUR, SENDER, STAFF, TODAY, bill_joiner, found_cluster
+from tests.support.reminders import remind_debtors
 from tests.support.worlds import copied
 
 
@@ -132,6 +133,7 @@ OWED = "EUR\N{NO-BREAK SPACE}225.00"
 
 @pytest.mark.slow
 def test_standing_of_the_story(billed, at_d):
+    remind_debtors()
     day = date(2026, 11, 20)
     found = {code: standing_of(member.id, day) for code, member in billed.items()}
     assert {code for code, standing in found.items() if not standing.good} == {"M19"}
@@ -154,6 +156,7 @@ def test_standing_of_the_story(billed, at_d):
 
 @pytest.mark.slow
 def test_paying_the_day_after_opening_counts_for_the_next_vote(billed, at_d):
+    remind_debtors(date(2026, 7, 1))
     member = billed["M19"]
     record_date = date(2026, 6, 23) + timedelta(days=120)
     assert not standing_of(member.id, record_date).good
@@ -163,6 +166,7 @@ def test_paying_the_day_after_opening_counts_for_the_next_vote(billed, at_d):
 
 
 def test_the_vote_is_suspended_after_more_than_90_days_not_on_the_90th(billed):
+    remind_debtors(date(2026, 7, 1))
     member = billed["M19"]
     assert standing_of(member.id, date(2026, 6, 23) + timedelta(days=90)).good
     assert not standing_of(member.id, date(2026, 6, 23) + timedelta(days=91)).good
@@ -212,6 +216,7 @@ def test_a_cancelled_invoice_is_answered_by_a_credit_note_and_reissued(billed):
 
 @pytest.mark.slow
 def test_a_payment_plan_gives_the_vote_back_from_its_day_on(billed):
+    remind_debtors(date(2026, 7, 1))
     member, day = billed["M19"], date(2026, 11, 20)
     invoice = find_live_invoice(member.id, 2026)
     parts = [(date(2026, 2, 28), 22500), (date(2026, 12, 15), 11250), (date(2027, 1, 15), 11250)]

@@ -13,6 +13,7 @@ from govern.services.audit.queries.entries import find_last_entry
 from tests.support import factories
 from tests.support.dues import TODAY
 from tests.support.march import arrives, member, on, paid
+from tests.support.reminders import remind_debtors
 
 pytestmark = pytest.mark.ci
 
@@ -35,6 +36,7 @@ def test_a_write_off_is_approved_once_by_a_second_person_who_does_not_act_for_th
 
 
 def test_a_vote_that_is_back_is_announced_although_more_money_waits_to_be_booked(office):
+    remind_debtors()
     tell_changed_votes()
     paid(1, 1560_00)
     arrives(20_00, "M001", name="Clinic Aurora")

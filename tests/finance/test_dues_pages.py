@@ -30,6 +30,7 @@ from tests.support.bills import fill
 from tests.support.bookings import save
 from tests.support.dues import TODAY, billed, browse
 from tests.support.pages import figures_in, has, is_empty, leads_to, text_in, wrong_fields
+from tests.support.reminders import remind_debtors
 from tests.support.sheets import read_sheet
 from tests.support.todo import waiting_for
 
@@ -41,6 +42,7 @@ def keys(app, at_d):
 
 
 def test_the_ledger_shows_figures_ages_and_states(app, keys):
+    remind_debtors()
     first = browse(app, keys["staff"]).get("/dues/").text
     assert "Clinic 002" in first
     assert "Clinic 001" not in first, "the ledger opens on what is open, whatever its year"
@@ -81,6 +83,7 @@ def test_the_list_is_also_a_fragment_and_a_file(app, keys):
 
 
 def test_a_member_sees_what_it_owes_and_why_and_nobody_elses(app, keys):
+    remind_debtors()
     client = browse(app, keys["contact"], f"member:{keys['late']}")
     text = client.get("/dues/mine").text
     assert has(text, "locked")
@@ -222,6 +225,7 @@ def test_an_entry_of_the_books_leads_to_what_it_was_posted_for(app, keys):
 
 
 def test_a_payment_plan_is_typed_line_by_line(app, keys):
+    remind_debtors()
     client, address = browse(app, keys["staff"]), f"/dues/invoices/{keys['invoice']}/plan"
     assert "2026-02-28 1560.00" in client.get(address).text
     typed = {"document": "Letter", "parts": "2026-12-31 780.00\n2027-01-31 780.00"}

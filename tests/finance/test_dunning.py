@@ -18,7 +18,7 @@ from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.tariffs import adopt_tariff
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dunning.actions.exclusions import propose_exclusions
-from govern.finance.dunning.actions.sending import ask_sending, send_in_worker
+from govern.finance.dunning.actions.sending import ask_sending, note_posted, send_in_worker
 from govern.finance.dunning.actions.terms import end_pause, pause_reminders, set_override, set_terms, set_text
 from govern.finance.dunning.models import (
     DunningHold,
@@ -47,6 +47,7 @@ from tests.support import factories
 from tests.support.dues import SENDER
 from tests.support.edits import post_seen, seen
 from tests.support.pages import flashed, is_empty, leads_to, refusal, text_in
+from tests.support.reminders import remind_debtors
 
 TODAY = date(2026, 11, 20)
 BEFORE = date(2026, 3, 25)
@@ -176,6 +177,7 @@ def test_a_hold_and_more_days_for_one_member(late):
         end_pause(SYSTEM, held)
     set_override(SYSTEM, late, extra_days=300, language="pt", no_fee=True)
     assert due(TODAY) == []
+    remind_debtors()
     assert not standing_of(late.id, TODAY).good, "a hold of reminders is no hold of the vote"
 
 
@@ -215,6 +217,7 @@ def test_a_language_is_known_by_any_way_to_write_it(late):
 
 def test_a_late_second_reminder_asks_for_nothing_before_a_day_that_has_passed(late):
     send()
+    note_posted(SYSTEM, db.session.scalars(select(DunningNotice)).one(), on=TODAY)
     with clock.frozen_at(clock.now() + timedelta(days=14)):
         db.session.execute(db.update(BankStatement).values(last_day=TODAY + timedelta(days=13)))
         send()
@@ -270,6 +273,7 @@ def test_a_delegate_is_written_to_where_there_is_no_contact(late):
 
 
 def test_exclusion_is_proposed_once_and_never_done(app, late):
+    remind_debtors()
     told = []
     exclusions_proposed.connect(app, lambda _actor, exclusions: told.extend(exclusions))
     propose_exclusions()

@@ -20,6 +20,7 @@ from govern.people.members.rules.status import MemberStatus
 from govern.tasks.models import Task, TaskEvent
 from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.dues import on_day
+from tests.support.reminders import remind_debtors
 
 pytestmark = pytest.mark.ci
 
@@ -35,6 +36,7 @@ def tasks():
 def late(app, at_d):
     """A clinic that owes its dues since February."""
     (member,), _invoices, _account = billed(1)
+    remind_debtors()
     return member
 
 
@@ -69,6 +71,7 @@ def test_who_has_left_is_not_excluded_and_its_debt_is_not_forgotten(late):
 )
 def test_former_members_among_many_are_named_but_not_for_exclusion(app, at_d, left, title):
     members, _invoices, _account = billed(3)
+    remind_debtors()
     up_to_date()
     for member in members[:left]:
         move_member(SYSTEM, member, MemberStatus.RESIGNED, on=TODAY, reason="Letter")
@@ -95,6 +98,7 @@ def test_the_task_ends_when_the_dues_are_paid_and_comes_back_with_them(late):
 
 def test_many_are_one_task_that_names_only_those_who_still_owe(app, at_d):
     members, _invoices, _account = billed(3)
+    remind_debtors()
     up_to_date()
     propose_exclusions()
     assert tasks() == [("Refer to the board: 3 members in arrears", "open")]
@@ -117,12 +121,14 @@ def test_a_missing_statement_is_told_with_its_account(late):
     assert closing_points(TODAY)[1].text.startswith("Savings: not reconciled")
 
 
-def test_who_pays_the_older_of_two_years_is_put_before_the_board_again(late):
+def test_who_pays_the_older_of_two_years_is_put_before_the_board_again(app, at_d):
+    (late,), _invoices, _account = billed(1)
     today = date(2027, 12, 1)
     with on_day(today):
         report_units(SYSTEM, late, year=2027, units=6, reported_on=date(2026, 12, 1))
         open_year(SYSTEM, 2027)
         issue_invoices(SYSTEM, 2027, issued_on=date(2027, 1, 10))
+        remind_debtors()
         bring_in(camt(transaction("-5.00", "charges", day="2027-11-30")))
         propose_exclusions()
         record_payment(SYSTEM, late, received_on=today, amount_minor=1560_00)

@@ -14,6 +14,7 @@ from tests.support import votes as story
 from tests.support.dues import standing_after
 from tests.support.pages import is_empty, leads_to
 from tests.support.proxies import given, opened
+from tests.support.reminders import remind_debtors
 from tests.support.votes import cast_ballot
 
 pytestmark = pytest.mark.ci
@@ -26,6 +27,7 @@ def late(app, at_d):
     """A vote in which M02 has no say: it owed a charge on the day of the roll. Returns who is there, and the vote."""
     house = story.found(members=["M01", "M02"], weights=False)
     charge_costs(house.staff, house.members["M02"], amount_minor=225_00, text="Costs", issued_on=date(2026, 1, 10))
+    remind_debtors()
     return house, opened(house)
 
 

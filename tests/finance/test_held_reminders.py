@@ -26,6 +26,7 @@ from tests.support import factories, votes
 from tests.support.dues import STAFF, on_day
 from tests.support.mailbox import Mailbox
 from tests.support.payers import bill, two_hotels
+from tests.support.reminders import remind_debtors
 
 pytestmark = pytest.mark.ci
 
@@ -33,6 +34,7 @@ pytestmark = pytest.mark.ci
 def test_without_a_bank_account_a_member_that_has_left_is_reminded_but_not_of_a_vote(app, go_to):
     aurora, borealis = two_hotels()
     bill()
+    remind_debtors()
     move_member(SYSTEM, aurora.member, MemberStatus.RESIGNED, on=today_here(), reason="Letter")
     mailbox = Mailbox()
     for _level in range(3):
@@ -47,6 +49,7 @@ def test_without_a_bank_account_a_member_that_has_left_is_reminded_but_not_of_a_
 @pytest.fixture
 def held(office):
     """All four could vote when last seen, and have not heard otherwise, because the statements end in January."""
+    remind_debtors()
     with on_day(date(2026, 3, 1)):
         tell_changed_votes()
     tell_changed_votes()

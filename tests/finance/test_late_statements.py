@@ -15,6 +15,7 @@ from govern.finance.ledger.rules.chart import BANK, DUES_FUND
 from govern.kernel.actor import SYSTEM
 from tests.support.banking import IBAN, billed, bring_in
 from tests.support.bookings import book_account, book_members, book_return, reopen
+from tests.support.reminders import remind_debtors
 
 pytestmark = pytest.mark.ci
 
@@ -49,6 +50,7 @@ def test_every_line_is_booked_on_the_first_open_day(aurora):
 
 
 def test_such_a_booking_can_be_undone_and_its_payment_can_come_back(aurora):
+    remind_debtors()
     dues = list_open()[0].line
     book_members(dues, [(aurora.id, 1560_00)])
     reopen(dues)

@@ -26,6 +26,7 @@ from tests.support.bookings import shown_values
 from tests.support.dues import OTHER, STAFF
 from tests.support.office import correction_of
 from tests.support.pages import flashed
+from tests.support.reminders import remind_debtors
 
 pytestmark = pytest.mark.ci
 
@@ -52,6 +53,7 @@ def office(office):
 )
 @pytest.mark.parametrize("is_typed", [True, False])
 def test_one_named_bill_is_paid_and_other_money_goes_oldest_first(office, is_typed, reference, amount, unpaid):
+    remind_debtors()
     if is_typed:
         office.pay("M001", amount, DAY, reference=reference)
     else:

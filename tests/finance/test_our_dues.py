@@ -20,6 +20,7 @@ from govern.people.members.models import Member
 from tests.support import factories
 from tests.support.dues import OTHER, STAFF
 from tests.support.pages import has
+from tests.support.reminders import remind_debtors
 
 pytestmark = pytest.mark.ci
 
@@ -77,6 +78,7 @@ def test_what_is_asked_for_next_is_one_instalment_and_not_the_whole_invoice(at_d
 def test_a_relief_is_heeded_wherever_the_page_says_what_is_late(at_d, cluster):
     open_year(STAFF, 2026)
     issue_invoices(STAFF, 2026, issued_on=date(2026, 1, 10))
+    remind_debtors()
     days = {"valid_from": date(2026, 11, 1), "valid_to": date(2026, 12, 31), "reason": "Flood"}
     held, spared = cluster[0]["M02"], cluster[0]["M03"]
     approve_relief(OTHER, propose_relief(STAFF, held, kind=ReliefKind.HOLD, **days))

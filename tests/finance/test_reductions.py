@@ -35,6 +35,7 @@ from tests.support.bookings import save, shown_values
 from tests.support.dues import TODAY, set_small_amount, write_off
 from tests.support.office import correction_of
 from tests.support.pages import flashed, has, leads_to, notices, refusal, text_in
+from tests.support.reminders import remind_debtors
 
 pytestmark = pytest.mark.ci
 
@@ -46,6 +47,7 @@ BOOKED = {"bank_fee": (35_00, 0, 0), "credit": (0, 35_00, 0), "write_off": (0, 0
 @pytest.fixture
 def office(office):
     set_small_amount(20_00)
+    remind_debtors()
     return office
 
 
@@ -200,6 +202,7 @@ def test_the_check_before_a_vote_names_a_suspended_member_whose_reduction_waits(
     house = story.found(members=["M01", "M02"], weights=False)
     late = house.members["M02"]
     charge_costs(house.staff, late, amount_minor=35_00, text="Costs", issued_on=date(2026, 1, 10))
+    remind_debtors()
     factories.officer(Role.TREASURER)
     address = f"/votes/{story.prepare(house, story.adopt(house, story.simple())).id}/check"
     staff = lite_app.test_client().as_user(house.staff_user.id, "staff")

@@ -27,6 +27,7 @@ from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.dues import SENDER, TODAY, browse
 from tests.support.mailbox import Mailbox
 from tests.support.pages import figures_in, leads_to, notices, refusal
+from tests.support.reminders import remind_debtors
 
 pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
 
@@ -113,6 +114,7 @@ def test_a_refused_debit_is_collected_again_and_then_stays_refused(members):
 
 
 def test_the_member_is_told_of_the_refusal_and_of_a_mistake(members):
+    remind_debtors()
     address = factories.delegate(members[0], role=Role.DUES_CONTACT).email
     debit, mailbox = list_debits(sent())[0], Mailbox()
     for _again in range(2):

@@ -27,6 +27,7 @@ from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.dues import OTHER, STAFF
 from tests.support.pages import has, leads_to, text_in, wrong_fields
+from tests.support.reminders import remind_debtors
 from tests.support.todo import waiting_for
 
 pytestmark = pytest.mark.ci
@@ -43,6 +44,7 @@ def late(at_d, cluster):
     person = factories.delegate(member)
     roles = frozenset({Role.DELEGATE})
     asker = Actor(person.id, person.name, Capacity.MEMBER, f"member:{member.id}", "", roles, member.id)
+    remind_debtors()
     assert not standing_of(member.id, ON).good
     return member, asker
 
@@ -82,6 +84,7 @@ def test_a_plan_restores_the_vote_once_two_persons_agreed(late):
     assert (now.good, now.overdue_minor, now.owed_minor) == (True, 0, 3999_99)
     # Who does not keep to it is late again, from the plan's own days.
     assert standing_of(member.id, date(2027, 1, 1)).overdue_minor == 1333_33
+    remind_debtors(date(2027, 1, 1))
     assert not standing_of(member.id, date(2027, 3, 2)).good
     assert find_last(member.id).state is RequestState.GRANTED
     assert "has been granted" in db.session.scalar(select(Mail.subject).order_by(Mail.id.desc()))

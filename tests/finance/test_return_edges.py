@@ -1,5 +1,7 @@
 """Which payments and entries the form of a line offers, in which order, and which of them it ticks."""
 
+from datetime import date
+
 import pytest
 
 from govern.finance.banking.actions.booking import book_line
@@ -13,6 +15,7 @@ from govern.finance.banking.rules.parts import DebitPart, EntryPart, MemberPart,
 from govern.kernel.actor import SYSTEM
 from tests.support.banking import SENDER, bring_in, camt, transaction
 from tests.support.march import arrives, comes_back, paid, paid_at_bank, spent
+from tests.support.reminders import remind_debtors
 
 pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("clinics")]
 
@@ -56,6 +59,7 @@ def test_a_typed_return_is_ticked_unless_something_else_fits_too():
 
 
 def test_a_return_says_what_is_charges_and_that_the_vote_goes():
+    remind_debtors(date(2026, 3, 1))
     payment = paid(1, 1560_00)
     [offer] = returns(arrives(-1563_00, name="Clinic Aurora"))
     received, charges, *forecast = offer.notes

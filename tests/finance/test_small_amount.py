@@ -29,6 +29,7 @@ from tests.support.bookings import save, shown_values
 from tests.support.dues import set_small_amount
 from tests.support.pages import text_in
 from tests.support.payers import secretariat
+from tests.support.reminders import remind_debtors
 
 pytestmark = pytest.mark.ci
 
@@ -39,6 +40,7 @@ def test_the_whole_overdue_sum_decides_everywhere_and_only_from_its_day(office, 
     counts = other_minor > 5_00
     record_payment(SYSTEM, get_member(1), received_on=date(2026, 2, 1), amount_minor=1545_00)
     charge_costs(SYSTEM, get_member(1), amount_minor=other_minor, text="Fair", issued_on=date(2026, 3, 1))
+    remind_debtors(date(2026, 6, 1))
     set_small_amount(20_00)
     office.save("/reminders/")  # nothing since
     propose_exclusions()
@@ -54,8 +56,10 @@ def test_old_small_change_does_not_make_a_new_debt_very_late(office):
     today = today_here()
     record_payment(SYSTEM, get_member(1), received_on=date(2026, 2, 1), amount_minor=1545_00)
     charge_costs(SYSTEM, get_member(1), amount_minor=900_00, text="Fair", issued_on=today - timedelta(days=31))
+    remind_debtors()
     set_small_amount(20_00)
     office.save("/reminders/")  # nothing since
+    remind_debtors(today)
     propose_exclusions()
     assert [standing_of(1, today + timedelta(days=days)).good for days in (0, 89, 90)] == [True, True, False]
     assert "voting rights suspended" not in text_in(office.get("/dues/?q=M001"), "list")

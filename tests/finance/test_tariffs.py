@@ -40,6 +40,7 @@ from govern.people.members.actions.mergers import merge_member
 from govern.tariffs import preview
 from tests.support import factories
 from tests.support.dues import OTHER, STAFF, on_day
+from tests.support.reminders import remind_debtors
 
 ON = date(2026, 11, 20)
 
@@ -237,6 +238,7 @@ def test_a_hold_keeps_the_vote_and_a_deferral_is_not_asked_for_until_it_ends(at_
     member = cluster[0]["M19"]
     open_year(STAFF, 2026)
     issue_invoices(STAFF, 2026, issued_on=date(2026, 1, 15))
+    remind_debtors()
     assert not standing_of(member.id, ON).good
     days = {"valid_from": date(2026, 11, 1), "valid_to": date(2026, 12, 31)}
     hold = propose_relief(STAFF, member, kind=ReliefKind.HOLD, reason="Agreed plan", **days)
@@ -354,6 +356,7 @@ def test_open_dues_of_an_absorbed_member_count_for_its_successor(at_d, cluster):
     assert standing_of(heir.id, date(2027, 1, 31)).owed_minor == own, "until that day each owes what it owes"
     with on_day(date(2027, 2, 20)):
         record_payment(STAFF, heir, received_on=date(2027, 2, 20), amount_minor=own)
+    remind_debtors(date(2027, 3, 1))
     assert (standing_of(heir.id, late).good, standing_of(heir.id, late).owed_minor) == (False, 4160_00)
     assert not list_late(late)[heir.id].good
     assert gone.id not in list_late(late)
@@ -365,6 +368,7 @@ def test_open_dues_of_an_absorbed_member_count_for_its_successor(at_d, cluster):
 def test_counts_of_late_members_honour_holds_and_waivers(at_d, cluster):
     open_year(STAFF, 2027)
     issue_invoices(STAFF, 2027, issued_on=date(2027, 1, 10))
+    remind_debtors(date(2027, 3, 1))
     day = date(2027, 8, 1)
     before = open_figures(day)
     days = {"valid_from": date(2027, 7, 1), "valid_to": date(2027, 12, 31)}

@@ -19,6 +19,7 @@ from govern.finance.dunning.queries import preview
 from govern.finance.invoices.actions.billing import set_billing
 from tests.support import factories
 from tests.support.dues import OTHER, SENDER, STAFF
+from tests.support.reminders import remind_debtors
 
 pytestmark = pytest.mark.ci
 
@@ -40,6 +41,7 @@ def billed(at_d, cluster):
 
 
 def test_a_waived_amount_counts_in_the_year_s_overview(billed):
+    remind_debtors()
     before = open_figures(ON)
     assert (before.deferred_minor, before.late_members) == (0, 24)
     assert year_figures(2026, ON).lowered_minor == 1760_00

@@ -18,6 +18,7 @@ from govern.kernel.actor import SYSTEM
 from govern.people.members.models import Member
 from tests.support import pages
 from tests.support.moving_in import bring_in, faults_of_check, give_last_number, mails_after_work, stored, upload
+from tests.support.reminders import remind_debtors
 
 pytestmark = pytest.mark.ci
 
@@ -174,7 +175,10 @@ def test_the_paper_of_an_open_item_does_not_pass_for_the_invoice(secretary):
 
 def test_a_former_member_with_old_debts_has_no_vote_to_suspend(secretary):
     bring_in(secretary, "opening", ITEMS, on=ON)
-    assert open_figures(TODAY).suspended_members == 2
+    assert open_figures(TODAY).suspended_members == 0
+    remind_debtors(TODAY)
+    later = TODAY + timedelta(days=14)
+    assert open_figures(later).suspended_members == 2
     left = {"how": "resigned", "on": TODAY.isoformat(), "reason": "Letter"}
     assert secretary.post("/members/2/leaving", data=left).status_code == 303
-    assert open_figures(TODAY).suspended_members == 1
+    assert open_figures(later).suspended_members == 1

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import delete, select, update
+from sqlalchemy import select, update
 
 from govern.conduct.actions.changes import Author
 from govern.conduct.actions.steps import take
@@ -23,6 +23,7 @@ from govern.finance.direct_debits.actions.batches import prepare_batch
 from govern.finance.direct_debits.actions.mandates import add_mandate
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.dues.actions.sending import send_invoices
+from govern.finance.dues.queries.accounts import list_standing
 from govern.finance.dunning.actions.sending import ask_sending, note_posted, send_in_worker
 from govern.finance.dunning.actions.terms import set_terms
 from govern.finance.dunning.queries import list_letters
@@ -50,7 +51,7 @@ from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import today_here
 from govern.services.jobs.actions.queue import run_due
 from govern.services.notifications.actions.queue import send_again
-from govern.services.notifications.models import Mail, NoticeParty
+from govern.services.notifications.models import Mail
 from govern.standards.actions.reminders import plan_reminders
 from govern.standards.models import Standard
 from govern.tasks.actions.giving import give_task
@@ -202,39 +203,6 @@ def due_date_of_a_bill(world):
         return world.named("/dues/unsent", "bills")
 
 
-def vote_lost_for_arrears(world):
-    _send_bills(world)
-    with on_day(SUSPENDED_BY):
-        meeting = _plan_assembly(world, clock.now() + timedelta(days=30))
-        before_assembly = world.named(f"/meetings/{meeting.id}/call", "untold-debtors")
-        assert _untold_debtors(world) == before_assembly
-        return before_assembly
-
-
-def _post_bill(world, day):
-    _send_bills(world)
-    with on_day(day):
-        bill_id = db.session.scalar(select(Invoice.id).filter_by(member_id=world.refused.member_id))
-        press(world.cluster.secretary, "/dues/invoices/send", invoice=bill_id, do="posted")
-    with on_day(SUSPENDED_BY):
-        return _untold_debtors(world)
-
-
-def vote_lost_after_a_bill_by_post(world):
-    return _post_bill(world, JANUARY)
-
-
-def vote_lost_after_a_bill_that_was_posted_too_late(world):
-    return _post_bill(world, SUSPENDED_BY)
-
-
-def vote_lost_for_a_bill_emailed_before_there_was_a_record(world):
-    _send_bills(world)
-    db.session.execute(delete(NoticeParty))
-    with on_day(SUSPENDED_BY):
-        return _untold_debtors(world)
-
-
 def _remind(world):
     _send_bills(world)
     with on_day(APRIL):
@@ -250,13 +218,21 @@ def reminder_with_a_fee(world):
     return world.among(notice.member_id for notice in list_letters(APRIL))
 
 
+def vote_lost_for_arrears(world):
+    _remind(world)
+    with on_day(SUSPENDED_BY):
+        meeting = _plan_assembly(world, clock.now() + timedelta(days=30))
+        before_assembly = world.named(f"/meetings/{meeting.id}/call", "untold-debtors")
+        assert _untold_debtors(world) == before_assembly
+        return before_assembly
+
+
 def vote_lost_after_a_reminder_posted_that_day(world):
     _remind(world)
     with on_day(SUSPENDED_BY):
         (letter,) = list_letters(SUSPENDED_BY)
         note_posted(world.staff, letter, on=SUSPENDED_BY)
-        db.session.commit()
-        return _untold_debtors(world)
+        return world.among(key for key, standing in list_standing(SUSPENDED_BY).items() if standing.good)
 
 
 def notice_of_a_direct_debit(world):
@@ -438,9 +414,6 @@ DEADLINES = {
     appeal_of_an_applicant: {REFUSED},
     due_date_of_a_bill: {REFUSED},
     vote_lost_for_arrears: {REFUSED},
-    vote_lost_after_a_bill_by_post: set(),
-    vote_lost_after_a_bill_that_was_posted_too_late: {REFUSED},
-    vote_lost_for_a_bill_emailed_before_there_was_a_record: set(),
     reminder_with_a_fee: {REFUSED},
     vote_lost_after_a_reminder_posted_that_day: {REFUSED},
     notice_of_a_direct_debit: {REFUSED},

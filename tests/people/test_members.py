@@ -24,6 +24,7 @@ from govern.people.members.rules.status import MemberStatus
 from tests.support import dues, factories
 from tests.support.edits import post_seen
 from tests.support.pages import flashed, leads_to, text_in
+from tests.support.reminders import remind_debtors
 from tests.support.seats import end_on_page
 
 TODAY = date(2026, 11, 20)
@@ -78,6 +79,7 @@ def test_own_people_see_what_is_owed_and_others_the_state_alone(app, cluster):
         report_units(SYSTEM, member, year=2026, units=10, reported_on=TODAY)
     open_year(SYSTEM, 2026)
     issue_invoices(SYSTEM, 2026, issued_on=date(2026, 1, 10))
+    remind_debtors()
     contact = factories.delegate(owing, role=Role.DUES_CONTACT).id
     stranger = factories.delegate(other).id
     owing, other = owing.id, other.id

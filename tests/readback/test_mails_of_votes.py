@@ -48,6 +48,7 @@ from tests.support.factories import ZONE
 from tests.support.mailbox import Mailbox
 from tests.support.motions import tie
 from tests.support.paper import minutes_seen
+from tests.support.reminders import remind_debtors
 from tests.support.votes import cast_ballot
 
 pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
@@ -261,6 +262,7 @@ def test_a_vote_on_paper(lite_app, house):
 @pytest.mark.reads_back("mail:suspended-notice", "mail:suspended-opening")
 def test_a_member_whose_vote_is_suspended_is_told_why(house):
     charge_costs(house.staff, house.members["M02"], amount_minor=225_00, text="Costs", issued_on=date(2026, 1, 10))
+    remind_debtors()
     box = Mailbox()
     box.take()
     vote = story.prepare(house, house.rule)
@@ -279,6 +281,7 @@ def test_a_member_whose_vote_is_suspended_is_told_why(house):
 
 def test_an_unconfirmed_address_hears_of_a_suspended_vote_but_not_of_the_debt(house):
     charge_costs(house.staff, house.members["M02"], amount_minor=225_00, text="Costs", issued_on=date(2026, 1, 10))
+    remind_debtors()
     address = factories.delegate(house.members["M02"], role=Role.ALTERNATE, awaits=Awaits.PERSON).email
     vote = story.prepare(house, house.rule)
     announce_vote(house.staff, vote)

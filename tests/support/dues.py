@@ -1,6 +1,6 @@
 """A cluster with a tariff, billed, and what its papers say."""
 
-from datetime import UTC, date, datetime, time
+from datetime import UTC, date, datetime, time, timedelta
 
 import pypdfium2
 import pytest
@@ -152,12 +152,18 @@ def on_day(day):
 
 
 def standing_after(dues, paid_minor, on):
-    """The standing on ``on`` of a member with these (what, due date, amount) that has paid so much."""
+    """The standing on ``on`` of a member with these (what, due date, amount) that has paid so much.
+
+    It was reminded of each on the first day that it was late.
+    """
     parts = [
         LiveInstalment(day, key, key, date.min, Span(minor, date.min)) for key, (_what, day, minor) in enumerate(dues)
     ]
     items, credit = reckon(Facts(parts, money=[Span(paid_minor, date.min)]), on)
-    found = [Due(dues[item.invoice_id][0], dues[item.invoice_id][2], item) for item in items]
+    found = []
+    for item in items:
+        what, due_on, minor = dues[item.invoice_id]
+        found.append(Due(what, minor, item, reminded_on=due_on + timedelta(days=1)))
     return standing(found, credit, Policy("EUR"), on)
 
 

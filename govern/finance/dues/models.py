@@ -331,6 +331,28 @@ class ToldVote(Model):
         return self.has_vote
 
 
+class ReminderRuleStart(Model):
+    """The day from which a debt needs a reminder to cost the vote. A cluster that always had this rule has no row.
+
+    The migration leaves the day empty, and the upgrade fills it in.
+    """
+
+    __tablename__ = "reminder_rule_start"
+
+    id: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
+    first_on: Mapped[date | None]
+
+
+class ToldSuspension(Model):
+    """A debt for which a member had been told of its suspension before that day. It counts as reminded."""
+
+    __tablename__ = "told_suspension"
+
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), primary_key=True)
+    instalment_id: Mapped[int] = mapped_column(ForeignKey("instalment.id"), primary_key=True)
+    reminded_on: Mapped[date]
+
+
 @certified()
 class EarlyDiscount(Model):
     """The credit for paying early: kept as a payment that came from no bank, so that it settles like one."""

@@ -6,7 +6,8 @@ instalments it reminded of at their level, each at most once. A *hold* stops not
 *override* gives it more time, another language, or no fee. A *run* is one sending.
 
 Nothing is sent while bank statements are not in, or money received waits to be booked: nobody is reminded of what it
-paid, nor of what is being collected by direct debit. The vote is never touched here: standing follows from dues alone.
+paid, nor of what is being collected by direct debit. A debt costs the vote only once a notice that names it has got
+out. So whoever the levels pass over gets one of level 0, which has no fee.
 A member very late is *proposed* for exclusion, under the same condition and until it has paid, and people decide. The
 secretariat reminds; treasurer and auditors read.
 """

@@ -1,14 +1,14 @@
 """The words of a reminder: as a letter, and as an email with a box of facts."""
 
-from datetime import date, timedelta
+from datetime import date
 
 from govern.finance.dues.mails import correct_paper, next_payment_parts
 from govern.finance.dues.queries.accounts import get_policy, standing_of
 from govern.finance.dues.queries.asking import ask_account, ask_invoice
-from govern.finance.dues.rules.standing import Standing
+from govern.finance.dues.rules.standing import DAYS_TO_ANSWER, Standing, last_voting_day
 from govern.finance.dunning.queries import find_oldest_late, find_text
 from govern.finance.dunning.rules.schedule import Case, LateInstalment
-from govern.finance.dunning.rules.texts import SUSPENDED, default_text, text_of
+from govern.finance.dunning.rules.texts import SUSPENDED, default_text, text_of, without_account
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules.references import reference_of
@@ -43,6 +43,9 @@ class ReminderText:
         is_suspended = may_vote and not standing.good
         if self.is_ours:
             subject, body = default_text(level, is_suspended=is_suspended, may_vote=may_vote)
+        self.has_account = bool(sender_on(on).pay_to)
+        # A letter can be posted days after it was written, and the member's time to answer begins only then.
+        self.day_may_move = standing.is_untold and "{suspended_on}" in f"{subject} {body}"
         self.subject = text_of(str(subject), self.values)
         self.paragraphs = str(body).split("\n\n")
         if is_suspended and self.is_ours:  # after greeting, request and items
@@ -61,7 +64,17 @@ class ReminderText:
             self.paragraphs.insert(-1 if self.is_ours else len(self.paragraphs), str(sentence))
 
     def as_letter(self) -> str:
-        return text_of("\n\n".join(self.paragraphs), self.values)
+        paragraphs = list(self.paragraphs)
+        if self.day_may_move:
+            sentence = _(
+                "Your voting rights will not be suspended until at least %(days)s days after this reminder is sent.",
+                days=DAYS_TO_ANSWER,
+            )
+            paragraphs.insert(-1 if self.is_ours else len(paragraphs), str(sentence))
+        return self._fill("\n\n".join(paragraphs))
+
+    def _fill(self, template: str) -> str:
+        return text_of(template if self.has_account else without_account(template), self.values)
 
     def as_mail(self) -> Words:
         payment = ask_account(self.case.member_id, self.on).payment
@@ -75,7 +88,7 @@ class ReminderText:
             elif self.is_ours and "{iban}" in paragraph:
                 text += box
             else:
-                text.append(text_of(paragraph, self.values))
+                text.append(self._fill(paragraph))
         if not self.is_ours:  # the cluster's own words stay whole
             text += box
         address = link("/dues/mine", capacity_key(Capacity.MEMBER, self.case.member_id))
@@ -87,7 +100,7 @@ def _values(case: Case, standing: Standing, fee_minor: int, on: date) -> dict[st
     oldest = min(part.due_on for part in case.parts)
     numbers = dict.fromkeys(part.number for part in case.parts)
     counts_from = min(standing.counts_from or oldest, on)
-    suspended = counts_from + timedelta(days=get_policy(on).suspend_after_days)
+    suspended = standing.earliest_last_day or last_voting_day(counts_from, on, get_policy(on))
     return {
         "member": case.name,
         "amount": shown(Money(case.total, cluster.currency)),

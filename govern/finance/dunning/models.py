@@ -132,6 +132,16 @@ class DunningItem(Model):
 
 
 @certified()
+class DunningMention(Model):
+    """An instalment that a notice names without taking it to the next level."""
+
+    __tablename__ = "dunning_mention"
+
+    notice_id: Mapped[int] = mapped_column(ForeignKey("dunning_notice.id"), primary_key=True)
+    instalment_id: Mapped[int] = mapped_column(ForeignKey("instalment.id"), primary_key=True)
+
+
+@certified()
 class ExclusionProposal(Model):
     """A member late enough for its exclusion to be proposed, once for what is late longest."""
 

@@ -8,7 +8,7 @@ from itertools import groupby
 from operator import attrgetter
 from typing import Any
 
-from sqlalchemy import func, select, true
+from sqlalchemy import Select, String, Subquery, and_, cast, exists, func, or_, select, true, union_all
 from sqlalchemy.orm import joinedload
 
 from govern.database import fetch
@@ -17,14 +17,15 @@ from govern.extensions import db
 from govern.finance.banking.queries.accounts import list_bank_days
 from govern.finance.banking.queries.lines import count_received
 from govern.finance.dues.models import OpenItem
-from govern.finance.dues.queries.accounts import arrears_count_from, open_on, small_amount_on
-from govern.finance.dues.queries.invoices import is_overdue
+from govern.finance.dues.queries.accounts import list_standing, open_on, small_amount_on
+from govern.finance.dues.queries.reminded import DEBT_ID
 from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.dues.rules.standing import DAYS_TO_PAY
 from govern.finance.dunning.models import (
     DunningHold,
     DunningItem,
     DunningLetter,
+    DunningMention,
     DunningNotice,
     DunningOverride,
     DunningRun,
@@ -38,30 +39,35 @@ from govern.finance.dunning.rules.schedule import (
     LateInstalment,
     Level,
     Terms,
+    add_notices,
     decide_step,
     known_until,
     levels_of,
     list_behind,
+    needs_notice,
     why_bank_is_behind,
 )
 from govern.finance.dunning.rules.texts import default_text, find_language
-from govern.finance.invoices.models import Instalment, Invoice, InvoiceSending
-from govern.finance.invoices.queries.invoices import WAS_EMAILED, never_cancelled
+from govern.finance.invoices.models import Instalment, Invoice
+from govern.finance.invoices.queries.invoices import never_cancelled
 from govern.finance.invoices.rules.claims import OPENING
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.kernel.findings import Finding, of_certified_rows
 from govern.kernel.messages import gettext as _
 from govern.kernel.periods import period_between
-from govern.people.members.models import Member
-from govern.people.members.queries.register import member_card, on_the_roll
-from govern.services.cluster.queries import day_here
-from govern.services.notifications.queries import reached_nobody
+from govern.people.members.queries.register import list_roll, member_card
+from govern.people.members.rules.voting_rights import why_no_vote
+from govern.services.notifications.models import NoticeParty
+from govern.services.notifications.queries import first_taken_at, reached_nobody
+from govern.services.notifications.rules.notices import MEMBER_PARTY
 
 SOME = 100
 """Notices shown at once."""
 REMINDER_TOPIC = "reminder:"
 _no_email_got_out = (DunningNotice.sent_to == "") | reached_nobody(REMINDER_TOPIC, DunningNotice.id)
 IS_TO_POST = _no_email_got_out & DunningNotice.id.not_in(select(DunningLetter.notice_id))
+_TOPIC = REMINDER_TOPIC + cast(DunningNotice.id, String)
+_MAILED_AT = first_taken_at(_TOPIC, MEMBER_PARTY + cast(DunningNotice.member_id, String))
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +81,49 @@ class Preview:
     others: tuple[DunningStep, ...]
     behind: BankDays = ()
     """The bank accounts whose statements are too old."""
+
+
+@dataclass(frozen=True, slots=True)
+class UntoldDebtors:
+    """The names of voters that are late, and of whose debt no reminder has got out.
+
+    ``to_notify``: none is written yet. ``waiting``: its email has not left, or its letter is not posted.
+    """
+
+    to_notify: Sequence[str] = ()
+    waiting: Sequence[str] = ()
+
+
+def _select_named() -> Subquery:
+    """Select notice_id and instalment_id of all that notices name."""
+    items = select(DunningItem.notice_id, DunningItem.instalment_id)
+    return union_all(items, select(DunningMention.notice_id, DunningMention.instalment_id)).subquery()
+
+
+def select_reminders_sent() -> Select[*tuple[Any, ...]]:
+    """Select for each instalment that a notice names when the mail server took it, and when it was posted."""
+    named = _select_named()
+    return (
+        select(DunningNotice.member_id, named.c.instalment_id, _MAILED_AT.label("mailed_at"), DunningLetter.posted_on)
+        .join_from(DunningNotice, named, named.c.notice_id == DunningNotice.id)
+        .outerjoin(DunningLetter, DunningLetter.notice_id == DunningNotice.id)
+    )
+
+
+def _select_noticed() -> Subquery:
+    """Select member_id and debt_id of what a notice names that has got out, or still will."""
+    named = _select_named()
+    # An email without a record, as after restoring a backup, is not sent any more and is not listed as a letter.
+    is_followed = or_(DunningNotice.sent_to == "", exists().where(NoticeParty.topic == _TOPIC))
+    is_posted = DunningNotice.id.in_(select(DunningLetter.notice_id))
+    return (
+        select(DunningNotice.member_id, DEBT_ID.label("debt_id"))
+        .join_from(DunningNotice, named, named.c.notice_id == DunningNotice.id)
+        .join(Instalment, Instalment.id == named.c.instalment_id)
+        .where(or_(is_followed, is_posted, _MAILED_AT.is_not(None)))
+        .distinct()
+        .subquery()
+    )
 
 
 def get_terms(on: date) -> Terms:
@@ -96,18 +145,18 @@ def get_terms(on: date) -> Terms:
 @build_once
 def _late(on: date) -> Any:
     # Correcting an invoice does not start its reminders, or their fees, all over again.
-    debt_id = func.coalesce(Instalment.original_id, Instalment.id)
     sent = (
         select(
-            debt_id.label("debt_id"),
+            DEBT_ID.label("debt_id"),
             func.max(DunningItem.level).label("level"),
             func.max(DunningNotice.sent_on).label("sent_on"),
         )
         .join_from(DunningItem, DunningNotice, DunningNotice.id == DunningItem.notice_id)
         .join(Instalment, Instalment.id == DunningItem.instalment_id)
-        .group_by(debt_id)
+        .group_by(DEBT_ID)
         .subquery("sent")
     )
+    noticed = _select_noticed()
     hold = (
         select(DunningHold.member_id, func.max(DunningHold.until_on).label("until_on"))
         .where(DunningHold.lifted_at.is_(None), DunningHold.until_on >= on)
@@ -131,6 +180,7 @@ def _late(on: date) -> Any:
             member_card.c.name,
             func.coalesce(sent.c.level, 0).label("level"),
             sent.c.sent_on,
+            noticed.c.debt_id.is_not(None).label("has_notice"),
             hold.c.until_on,
             DunningOverride.extra_days,
             DunningOverride.no_fee,
@@ -139,7 +189,8 @@ def _late(on: date) -> Any:
         .join_from(OpenItem, Invoice, Invoice.id == OpenItem.invoice_id)
         .join(member_card, member_card.c.id == OpenItem.member_id)
         .join(Instalment, Instalment.id == OpenItem.instalment_id)
-        .outerjoin(sent, sent.c.debt_id == debt_id)
+        .outerjoin(sent, sent.c.debt_id == DEBT_ID)
+        .outerjoin(noticed, and_(noticed.c.member_id == OpenItem.member_id, noticed.c.debt_id == DEBT_ID))
         .outerjoin(hold, hold.c.member_id == OpenItem.member_id)
         .outerjoin(DunningOverride, DunningOverride.member_id == OpenItem.member_id)
         .where(open_on(on), OpenItem.asked_minor > 0, OpenItem.due_on < on)
@@ -170,6 +221,7 @@ def list_cases(on: date, of_member: int | None = None) -> list[Case]:
             extra_days=oldest.extra_days or 0,
             no_fee=bool(oldest.no_fee),
             language=oldest.language or "",
+            is_paused=bool(to_pay) and not oldest.held and oldest.until_on is not None,
         )
         cases.append(case)
     return cases
@@ -197,6 +249,7 @@ def _late_instalment(row: Any, what: str) -> LateInstalment:
         sent=row.level,
         sent_on=row.sent_on,
         period=period_between(row.period_start, row.period_end),
+        has_notice=row.has_notice,
     )
 
 
@@ -211,7 +264,7 @@ def _why_not_reminded(row: Any) -> str:
 
 
 def preview(on: date, currency: str, cases: Sequence[Case] | None = None) -> Preview:
-    """Return who would get which reminder on ``on``, and who none and why; five statements, however many members.
+    """Return who would get which reminder on ``on``, and who none and why; six statements, however many members.
 
     ``cases``: what ``list_cases`` returned for that day, where the caller has it already.
     """
@@ -220,14 +273,21 @@ def preview(on: date, currency: str, cases: Sequence[Case] | None = None) -> Pre
     terms = get_terms(on)
     accounts = list_bank_days()
     steps = [decide_step(case, terms, on, currency) for case in cases]
+    if passed_over := [step.case.member_id for step in steps if not step.level and needs_notice(step.case, terms, on)]:
+        steps = add_notices(steps, _list_voters(passed_over, on))
     return Preview(
         on=on,
         stopped=why_bank_is_behind(accounts, count_received(), terms, on),
         bank_day=known_until(accounts),
         behind=list_behind(accounts, terms, on),
-        due=tuple(step for step in steps if step.level),
-        others=tuple(step for step in steps if not step.level),
+        due=tuple(step for step in steps if step.is_sent),
+        others=tuple(step for step in steps if not step.is_sent),
     )
+
+
+def _list_voters(members: Collection[int], on: date) -> set[int]:
+    """Return those of these members that have a vote to lose."""
+    return {member.id for member in list_roll(on, members) if not why_no_vote(member)}
 
 
 def bank_known_until() -> date | None:
@@ -269,40 +329,35 @@ def list_notices(member_id: int | None = None) -> Sequence[DunningNotice]:
 
 def list_letters(on: date) -> Sequence[DunningNotice]:
     """Return the reminders that reached nobody by email and are neither posted nor paid yet, oldest first."""
-    owed = select(OpenItem.instalment_id).where(open_on(on), OpenItem.to_pay_minor > 0)
-    unpaid = select(DunningItem.notice_id).where(DunningItem.instalment_id.in_(owed))
+    owed = select(DEBT_ID).join_from(OpenItem, Instalment).where(open_on(on), OpenItem.to_pay_minor > 0).correlate(None)
+    named = _select_named()
+    unpaid = select(named.c.notice_id).join(Instalment, Instalment.id == named.c.instalment_id)
+    unpaid = unpaid.where(DEBT_ID.in_(owed))
     statement = select(DunningNotice).where(IS_TO_POST, DunningNotice.id.in_(unpaid))
     statement = statement.options(joinedload(DunningNotice.member)).order_by(DunningNotice.id)
     return db.session.scalars(statement.limit(SOME)).all()
 
 
-def list_untold_debtors(on: date) -> dict[int, str]:
-    """Return, by id, the names of members with an overdue bill of which no email has told them.
+def list_untold_cases(on: date) -> list[Case]:
+    """Return the voters that are late, and whose vote lasts longer because no reminder has got out."""
+    cases = list_cases(on)
+    if not cases:
+        return []
+    untold = [member_id for member_id, standing in list_standing(on).items() if standing.is_untold]
+    voters = _list_voters(untold, on) if untold else set()
+    return [case for case in cases if case.member_id in voters]
 
-    A bill that was posted counts only if that was before it fell due, so that posting it today hides nobody.
-    """
-    # Nobody knows how an imported bill was sent.
-    issued_here = select(Invoice.id).where(Invoice.kind != OPENING, Invoice.sequence > 0)
-    emailed = select(InvoiceSending.invoice_id).where(WAS_EMAILED)
-    reminded = select(DunningItem.instalment_id).join(DunningNotice).where(~_no_email_got_out)
-    posted = select(func.min(InvoiceSending.sent_at)).where(
-        InvoiceSending.invoice_id == OpenItem.invoice_id, InvoiceSending.by_post
+
+def name_untold_debtors(cases: Sequence[Case]) -> UntoldDebtors:
+    return UntoldDebtors(
+        to_notify=[case.name for case in cases if case.lacks_notice],
+        waiting=[case.name for case in cases if not case.lacks_notice],
     )
-    # A fee is charged by its reminder, and goes out with it.
-    fees = select(DunningNotice.fee_invoice_id).where(DunningNotice.fee_invoice_id.is_not(None))
-    statement = (
-        select(Member.id, Member.name, OpenItem.due_on, posted.scalar_subquery().label("posted_at"))
-        .join_from(OpenItem, OpenItem.member)
-        .where(on_the_roll(on), open_on(on), is_overdue(on), OpenItem.instalment_id.not_in(reminded))
-        .where(OpenItem.invoice_id.in_(issued_here), OpenItem.invoice_id.not_in(emailed))
-        .where(OpenItem.invoice_id.not_in(fees.where(~IS_TO_POST)))
-        .order_by(Member.code)
-    )
-    untold = {}
-    for item in db.session.execute(statement):
-        if item.posted_at is None or day_here(item.posted_at) > item.due_on:
-            untold[item.id] = item.name
-    return untold
+
+
+def was_last_reminded_by_letter(member_id: int) -> bool:
+    latest = select(_no_email_got_out).where(DunningNotice.member_id == member_id).order_by(DunningNotice.id.desc())
+    return bool(db.session.scalar(latest.limit(1)))
 
 
 def find_letter(notice_id: int) -> DunningLetter | None:
@@ -332,16 +387,6 @@ def list_holds(member_id: int) -> Sequence[DunningHold]:
     return db.session.scalars(of_member.order_by(DunningHold.id.desc())).all()
 
 
-def oldest_late(on: date, days: int) -> list[OpenItem]:
-    """Return the oldest item of each member that is to pay since more than ``days`` and has no hold, by code."""
-    late = (
-        select(OpenItem).join(OpenItem.member).where(open_on(on), is_overdue(on - timedelta(days=days)), ~OpenItem.held)
-    )
-    late = late.where(OpenItem.due_on >= arrears_count_from(OpenItem.member_id, on))
-    items = db.session.scalars(late.order_by(Member.code, OpenItem.due_on, OpenItem.instalment_id))
-    return [next(own) for _member_id, own in groupby(items, key=attrgetter("member_id"))]
-
-
 def list_lately_deferred(on: date) -> set[int]:
     """Return the instalments of which something was deferred until less than ``DAYS_TO_PAY`` days ago."""
     statement = select(OpenItem.instalment_id).where(
@@ -360,7 +405,7 @@ def check_reminders() -> Finding:
     wrong = select(DunningRun.id).outerjoin(sent, sent.c.run_id == DunningRun.id)
     wrong = wrong.where(DunningRun.ended_at.is_not(None), DunningRun.notices != func.coalesce(sent.c.count, 0))
     faults = [f"Sending {key} of reminders did not send what it says." for key in db.session.scalars(wrong)]
-    bare = select(DunningNotice.id).where(DunningNotice.id.not_in(select(DunningItem.notice_id)))
+    bare = select(DunningNotice.id).where(DunningNotice.id.not_in(select(_select_named().c.notice_id)))
     faults += [f"Reminder {key} reminds of nothing." for key in db.session.scalars(bare.order_by(DunningNotice.id))]
     count = db.session.scalars(select(func.count()).select_from(DunningNotice)).one()
     return Finding("reminders: sent once, each for what was late", count, tuple(of_certified_rows(faults)))

@@ -53,7 +53,8 @@ def index() -> Response:
 @allow(may_remind)
 def send() -> Response:
     form = PlainForm()
-    if submitted(form, lambda: ask_sending(actor()), _("The reminders are being sent.")):
+    to_untold = "untold" in request.form
+    if submitted(form, lambda: ask_sending(actor(), to_untold=to_untold), _("The reminders are being sent.")):
         return redirect(url_for("dunning.sent"), code=303)
     flash_message(str(form.form_errors[0]) if form.form_errors else _("Nothing was sent."), kind="warn")
     return redirect(url_for("dunning.index"), code=303)

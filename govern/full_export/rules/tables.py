@@ -80,7 +80,8 @@ AREAS = (
         former_figure invoice_replacement accountant_number kept_invoice tariff_correction
         open_item member_credit account_movement recovery relief dues_request mandate debit debit_batch reminder
         dunning_terms dunning_text dunning_run dunning_notice dunning_item dunning_letter dunning_override dunning_hold
-        exclusion_proposal earlier_billing named_invoice deduction small_amount reduction_request forgiven_alone""",
+        dunning_mention exclusion_proposal earlier_billing named_invoice deduction small_amount reduction_request
+        forgiven_alone""",
     ),
     Area(
         "bank",
@@ -108,8 +109,8 @@ LEFT_OUT = {
         audit_key calendar_feed provider provider_account rate_window recovery_code rescue sign_in_link
         sign_in_session""",
     _("The emails that Govern sent, and people's email preferences."): """
-        mail mail_opt_out summary_reader account_notice told_vote untold_result vote_reminder
-        notice_party notice_mail""",
+        mail mail_opt_out summary_reader account_notice told_vote told_suspension reminder_rule_start
+        untold_result vote_reminder notice_party notice_mail""",
     _("Sealed ballots, their keys, and receipts. The count for each decision is included instead."): """
         sealed_ballot opened_ballot ballot_box key_holder ballot_receipt""",
     _("The audit log's verification data and the values recorded in its entries. Both are included in backups."): """

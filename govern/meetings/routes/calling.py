@@ -7,7 +7,8 @@ from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.finance.dunning.queries import list_untold_debtors
+from govern.finance.dunning.queries import list_untold_cases, name_untold_debtors
+from govern.finance.dunning.rules.access import may_remind
 from govern.meetings.actions.calling import call_meeting, cancel_meeting, state_posted_notice
 from govern.meetings.actions.deleting import delete_meeting, deletion_of_meeting
 from govern.meetings.forms.planning import CallForm, PostedNoticeForm, ReasonForm
@@ -55,6 +56,7 @@ def call(meeting: Meeting) -> Response:
     notice = plan_notice(meeting)
     # Minutes from the start until a second call with a lower quorum, which the notice must announce; 0 for none.
     wait = second_call_after(meeting)
+    untold = list_untold_cases(today_here()) if meeting.body_kind is BodyKind.ASSEMBLY else ()
     return page(
         "meetings/call.html",
         form=form,
@@ -63,7 +65,8 @@ def call(meeting: Meeting) -> Response:
         lines=lines,
         has_votes=bool(vote_texts),
         unreached=list_unreached(meeting.body_id),
-        untold_debtors=list_untold_debtors(today_here()).values() if meeting.body_kind is BodyKind.ASSEMBLY else (),
+        untold_debtors=name_untold_debtors(untold),
+        may_remind=may_remind(actor()),
         has_secret_election=bool(list_secret_elections(meeting, lines)),
         unanswered=list_unanswered_nominees(meeting.id),
         second_call=meeting.starts_at + timedelta(minutes=wait) if wait else None,

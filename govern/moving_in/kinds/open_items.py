@@ -168,7 +168,7 @@ def _describe(items: Sequence[OpenItem]) -> list[str]:
     credit = Money(-sum(item.amount_minor for item in items if item.amount_minor < 0), currency)
     return [
         _("Members owe %(owed)s and have paid %(ahead)s in advance.", owed=debt, ahead=credit),
-        _("Nobody will get an email. If a debt is long overdue, the member's voting rights will be suspended."),
+        _("Nobody will get an email. A debt can only suspend voting rights after you have sent a reminder."),
     ]
 
 

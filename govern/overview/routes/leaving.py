@@ -11,7 +11,7 @@ from sqlalchemy import select
 from werkzeug.wrappers import Response
 
 from govern.extensions import db
-from govern.finance.dues.queries.accounts import last_voting_day, standing_of
+from govern.finance.dues.queries.accounts import standing_of
 from govern.holdings import Holding
 from govern.overview import actions
 from govern.overview.forms import MERGED, LeavingForm
@@ -152,8 +152,6 @@ def _leaving_page(card: Card, form: LeavingForm, recorded_on: date | None) -> Re
         status_names=STATUS_NAMES,
         groups=[(group, _rows_of(holdings[kind])) for kind, group in GROUPS.items() if kind in holdings],
         standing=standing,
-        today=today,
-        last_voting_day=last_voting_day(standing, today),
         currency=get_cluster().currency,
     )
 

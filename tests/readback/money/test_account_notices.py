@@ -28,6 +28,7 @@ from tests.support.dues import OTHER, STAFF
 from tests.support.mailbox import Mailbox
 from tests.support.pages import has, leads_to, text_in
 from tests.support.payers import ACCOUNT, ISSUED, bill, secretariat, two_hotels, without_printing
+from tests.support.reminders import remind_debtors
 
 pytestmark = pytest.mark.ci
 
@@ -45,6 +46,7 @@ def hotels(lite_app, go_to, monkeypatch):
     found = two_hotels()
     bill()
     go_to(TODAY)
+    remind_debtors()
     return found
 
 
@@ -197,25 +199,26 @@ def test_the_answer_to_a_request_is_the_notice(hotels):
 
 
 @pytest.mark.slow
-def test_a_merger_that_costs_the_successor_its_vote(hotels):
+def test_a_successor_is_told_of_the_debt_and_keeps_its_vote_until_it_is_reminded(hotels):
     aurora, borealis = hotels
     aurora.pays(1000_00)
     staff = secretariat()
     said = text_in(staff.get(f"/members/{borealis.id}/leaving"), "effect")
-    assert "takes over the debt of EUR 1,000.00 and is notified by email. The debt is 102 days overdue." in said
-    assert "suspended" in said
+    assert "takes over the debt of EUR 1,000.00 and is notified by email." in said
+    assert "14 days or more after a reminder to the successor" in said
     confirm(staff, f"/members/{borealis.id}/leaving", how="merged", into=aurora.id, document="Deed")
     mailbox = Mailbox()
     (left,) = mailbox.take(to=borealis.email)
     left.says("The member is merging into Hotel Aurora, which will take over any debt or credit balance.")
     (mail,) = mailbox.take()
     assert (mail.to, mail.subject) == (aurora.email, "You are taking over a debt of EUR 1,000.00 from Hotel Borealis")
-    assert mail.outcomes == [SUSPENDED]
+    assert mail.outcomes == []
+    mail.says("but only 14 days or more after a reminder")
     assert (mail.facts["Amount"], mail.facts["Reference"]) == ("EUR 1,000.00", "RF04 2026 0002")
 
     move_member(SYSTEM, borealis.member, MemberStatus.ACTIVE, on=TODAY, reason="It stays")
     mailbox = Mailbox()
-    assert mailbox.one("account-notice", to=aurora.email).outcomes == [BACK]
+    assert mailbox.one("account-notice", to=aurora.email).outcomes == []
     assert mailbox.one("account-notice", to=borealis.email).facts["Amount"] == "EUR 1,000.00"
 
 
@@ -224,7 +227,6 @@ def test_a_merger_to_come_is_told_as_such(hotels):
     aurora.pays(1000_00)
     merge_member(SYSTEM, borealis.member, aurora.member, on=date(2026, 7, 1), reason="One owner", document="Deed")
     mail = Mailbox().one("account-notice")
-    assert mail.outcomes == ["Voting rights for Hotel Aurora will be suspended on Wed 1 Jul 2026"]
     mail.says("Unless you pay before Wed 1 Jul 2026, this will be the status of your account")
 
 

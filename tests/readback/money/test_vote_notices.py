@@ -27,6 +27,7 @@ from tests.support.bookings import save
 from tests.support.mailbox import Mailbox
 from tests.support.pages import leads_to, text_in
 from tests.support.payers import ISSUED, bill, secretariat, two_hotels, without_printing
+from tests.support.reminders import remind_debtors
 
 pytestmark = pytest.mark.ci
 
@@ -53,6 +54,7 @@ def test_time_suspends_the_vote_and_a_payment_gives_it_back(go_to):
     aurora, borealis = two_hotels()
     invited = factories.delegate(aurora.member, awaits=Awaits.PERSON).email
     bill()
+    remind_debtors(date(2026, 3, 1))
     go_to(LAST_DAY)
     move_member(SYSTEM, borealis.member, MemberStatus.RESIGNED, on=LAST_DAY, reason="Letter")
     Mailbox().take()
@@ -79,6 +81,7 @@ def test_a_payment_that_is_recorded_late_is_not_called_late(go_to):
     aurora, borealis = two_hotels()
     bill()
     borealis.pays(1000_00)
+    remind_debtors(date(2026, 3, 1))
     assert daily() == []
     go_to(TOO_LATE)
     (suspended,) = daily()
@@ -93,6 +96,7 @@ def test_old_suspensions_are_no_news(go_to):
     aurora, borealis = two_hotels()
     bill()
     aurora.pays(1000_00)
+    remind_debtors(date(2026, 3, 1))
     go_to(TOO_LATE)
     assert daily() == []
     item = OpenItem(row=2, member_id=aurora.id, due_on=date(2025, 2, 28), amount_minor=1500_00, reference="")
@@ -102,16 +106,20 @@ def test_old_suspensions_are_no_news(go_to):
     assert [mail.to for mail in daily()] == [borealis.email]
 
 
-def test_what_was_announced_is_not_told_again(go_to):
+def test_a_successor_loses_its_vote_only_after_a_reminder_of_its_own(go_to):
     aurora, borealis = two_hotels()
     bill()
-    aurora.pays(1000_00)
+    remind_debtors(date(2026, 3, 1))
     go_to(TOO_LATE)
+    aurora.pays(1000_00)
     merge_member(SYSTEM, borealis.member, aurora.member, on=date(2026, 7, 1), reason="One owner", document="Deed")
     Mailbox().take()
     assert daily() == []
     go_to(date(2026, 7, 1))
     assert daily() == []
+    remind_debtors(date(2026, 7, 1))
+    go_to(date(2026, 7, 15))
+    assert [mail.subject for mail in daily()] == [SUSPENDED]
     aurora.pays(1000_00)
     [mail] = daily()
     assert mail.subject == BACK
@@ -122,6 +130,7 @@ def test_reminders_after_the_day_say_that_the_vote_is_suspended(go_to):
     aurora, _borealis = two_hotels()
     bill()
     set_terms(SYSTEM, Terms((Level(15), Level(45), Level(75)), bank_days=None))
+    remind_debtors(date(2026, 3, 1))
     for day in (TOO_LATE, date(2026, 6, 15), date(2026, 6, 30)):
         go_to(day)
         send_in_worker({"run": ask_sending(SYSTEM).id})
@@ -135,11 +144,13 @@ def test_the_end_of_a_deferral_is_no_surprise(go_to):
     aurora, borealis = two_hotels()
     bill()
     borealis.pays(1000_00)
+    remind_debtors(date(2026, 3, 1))
     set_terms(SYSTEM, Terms((Level(15),), bank_days=None))
     go_to(TOO_LATE)
     warning = (
         "If the deferred amount is not paid by Wed 30 Sep 2026, it will count as overdue from its due date, Sat 28 "
-        "Feb 2026. Voting rights can then be suspended after Wed 30 Sep 2026."
+        "Feb 2026. Voting rights can then be suspended after Wed 30 Sep 2026, but only 14 days or more after a "
+        "reminder."
     )
     factories.staff()  # who proposes
     staff = secretariat()

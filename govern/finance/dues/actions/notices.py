@@ -12,6 +12,7 @@ from datetime import date
 from sqlalchemy import and_, delete, select
 
 from govern.extensions import db
+from govern.finance.dues import signals
 from govern.finance.dues.mails import invited_words, notice_words
 from govern.finance.dues.models import AccountMovement, AccountNotice, Payment, ToldVote
 from govern.finance.dues.queries.accounts import standing_of
@@ -125,6 +126,8 @@ def tell_member(change: Change, *, had_vote: bool, also: Sequence[Contact] = ())
             )
     if vote_changes:
         _tell_invited(notice, {person.email for person in people.values()}, today)
+    if vote_changes and not can_vote and day == today:
+        signals.vote_suspended.send(payer_id)
     return list(people.values())
 
 

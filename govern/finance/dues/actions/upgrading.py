@@ -1,20 +1,38 @@
 """Bring the accounts that an earlier version stored up to date, after its tables have been migrated."""
 
-from datetime import date
+from datetime import date, timedelta
 
-from sqlalchemy import or_, select
+from sqlalchemy import func, or_, select
 
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import book_mergers, defer, lock_accounts, store_open_items
-from govern.finance.dues.models import AccountMovement, Relief
-from govern.finance.dues.queries.accounts import list_mergers, list_outdated, load_facts, with_relatives
+from govern.finance.dues.actions.notices import NOTICE
+from govern.finance.dues.models import (
+    AccountMovement,
+    AccountNotice,
+    Relief,
+    ReminderRuleStart,
+    ToldSuspension,
+    ToldVote,
+)
+from govern.finance.dues.queries.accounts import (
+    list_mergers,
+    list_open_items,
+    list_outdated,
+    load_facts,
+    standing_of,
+    with_relatives,
+)
 from govern.finance.dues.rules.account import history, reckon
 from govern.finance.dues.rules.declarations import ReliefKind, sum_to_defer
+from govern.finance.dues.rules.standing import DAYS_TO_ANSWER
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.kernel.currency import grouped
 from govern.people.members.models import Member
-from govern.services.cluster.queries import find_cluster
+from govern.services.cluster.queries import day_here, find_cluster, today_here
+from govern.services.notifications.models import Mail
+from govern.services.notifications.queries import was_taken
 
 
 def carry_over() -> list[str]:
@@ -39,6 +57,7 @@ def carry_over() -> list[str]:
     outdated = list_outdated(load_facts(None))
     if outdated:
         store_open_items(with_relatives(outdated, list_mergers()))
+    _start_reminder_rule()
 
     is_affected = or_(Member.id == AccountMovement.member_id, Member.id == AccountMovement.successor_id)
     new_movements = (
@@ -49,6 +68,46 @@ def carry_over() -> list[str]:
     )
     rows = db.session.execute(new_movements)
     return [_describe_correction(movement, member, cluster.currency) for movement, member in rows]
+
+
+def _start_reminder_rule() -> None:
+    """Let debts need a reminder from today on. Whoever was told of a suspension counts as reminded of its debts."""
+    start = db.session.scalar(select(ReminderRuleStart).filter_by(first_on=None))
+    if start is None:
+        return
+    today = today_here()
+    # Until the told members are noted, today too is judged without reminders.
+    start.first_on = date.max
+    db.session.flush()
+    # Their time to answer is over, or the upgrade would give them back the vote for some days.
+    reminded_on = today - timedelta(days=DAYS_TO_ANSWER)
+    for told in db.session.scalars(select(ToldVote).filter_by(has_vote=False)).all():
+        instalment_ids = _list_told_debts(told.member_id)
+        for instalment_id in instalment_ids:
+            db.session.add(
+                ToldSuspension(member_id=told.member_id, instalment_id=instalment_id, reminded_on=reminded_on)
+            )
+        if not instalment_ids:
+            # It never heard of the suspension, so it need not hear of its end.
+            db.session.delete(told)
+    start.first_on = today
+    db.session.flush()
+
+
+def _list_told_debts(member_id: int) -> list[int]:
+    """Return what was overdue when an email last told the member that it has no vote."""
+    notices = select(AccountNotice).filter_by(member_id=member_id).order_by(AccountNotice.id.desc())
+    for notice in db.session.scalars(notices).all():
+        is_its_mail = Mail.key.startswith(f"{NOTICE}:{notice.id}:")
+        sent_at = db.session.scalar(select(func.min(Mail.sent_at)).where(is_its_mail, was_taken()))
+        if sent_at is None:
+            continue
+        # The email was worded as it left.
+        day = max(notice.on, day_here(sent_at))
+        if standing_of(member_id, day).good:
+            return []
+        return [item.instalment_id for item in list_open_items(day, member_id) if item.due_on < day]
+    return []
 
 
 def _fix_waiver(relief: Relief, first: date) -> None:

@@ -11,7 +11,7 @@ from govern.finance.dues import signals
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.notices import VOTE, Change, tell_member
 from govern.finance.dues.models import ToldVote
-from govern.finance.dues.queries.accounts import arrears_count_from, list_standing
+from govern.finance.dues.queries.accounts import get_policy, list_standing, list_suspended
 from govern.kernel.messages import gettext as _
 from govern.people.members.queries.register import list_roll
 from govern.people.members.rules.voting_rights import RollMember, why_no_vote
@@ -38,9 +38,9 @@ def tell_changed_votes(_arguments: object = None) -> None:
 
 def release_suspensions(*_vote: object) -> None:
     """Have the worker tell the members that do not know of their suspension yet: a vote is announced or opened."""
-    today = today_here()
-    untold = select(ToldVote.member_id).where(ToldVote.has_vote, arrears_count_from(ToldVote.member_id, today) < today)
-    if db.session.scalar(untold.limit(1)) is not None:
+    suspended = list_suspended(today_here(), get_policy(today_here()))
+    untold = select(ToldVote.member_id).where(ToldVote.has_vote, ToldVote.member_id.in_(suspended))
+    if suspended and db.session.scalar(untold.limit(1)) is not None:
         enqueue(f"{TELL_HELD_JOB}:{token_hex(8)}", TELL_HELD_JOB, {})
 
 

@@ -26,6 +26,7 @@ from govern.finance.dues.models import (
     SmallAmount,
     Tariff,
 )
+from govern.finance.dues.queries.reminded import DEBT_ID, first_reminded_on, needs_reminder_on, select_reminded
 from govern.finance.dues.rules.account import NEVER, Facts, Item, LiveInstalment, MovementKind, Named, Span, history
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import MOVED, Due, Policy, Standing, after_deferral, label_of, standing
@@ -62,16 +63,32 @@ def standing_of(member_id: int, on: date) -> Standing:
 
 def list_standing(on: date, member_id: int | None = None) -> dict[int, Standing]:
     """Return by member what it owes on a day and whether it may vote; for all members, or for one."""
-    dues = _list_dues(on, member_id)
+    dues = _list_dues(_select_dues(on, member_id))
     currency = get_cluster().currency
     standings = {}
-    for key, credit_minor, has_merged, days, small_minor in db.session.execute(_select_members(on, member_id)):
+    for key, credit_minor, has_merged, days, small_minor, needs_reminder in db.session.execute(
+        _select_members(on, member_id)
+    ):
         if has_merged:
             # Its debts and its credit have gone over to its successor.
             standings[key] = MOVED
         else:
-            standings[key] = standing(dues[key], credit_minor or 0, Policy(currency, days, small_minor or 0), on)
+            policy = Policy(currency, days, small_minor or 0, needs_reminder)
+            standings[key] = standing(dues[key], credit_minor or 0, policy, on)
     return standings
+
+
+def list_suspended(on: date, policy: Policy, members: Collection[int] | None = None) -> dict[int, Standing]:
+    """Return the standing of those whose debts cost the vote on a day, among these members or all."""
+    # Nobody else can be suspended, and most members are not this late.
+    item = aliased(OpenItem)
+    is_old = item.due_on < on - timedelta(days=policy.suspend_after_days)
+    debtors = select(item.member_id).where(open_on(on, item), item.to_pay_minor > 0, is_old)
+    if members is not None:
+        debtors = debtors.where(item.member_id.in_(members))
+    dues = _list_dues(_select_dues(on, None).where(OpenItem.member_id.in_(debtors)))
+    standings = {member_id: standing(own, 0, policy, on) for member_id, own in dues.items()}
+    return {member_id: found for member_id, found in standings.items() if not found.good}
 
 
 @build_once
@@ -79,7 +96,7 @@ def _select_members(on: date, member_id: int | None) -> Select[*tuple[Any, ...]]
     """Select each member's id, its credit, whether it has merged, and the figures of the day's ``Policy``."""
     credit = select(Credit.minor).where(Credit.member_id == Member.id, Credit.first_on <= on, Credit.until_on > on)
     merged = exists().where(Succession.from_id == Member.id, Succession.on <= on)
-    policy = (suspension_on(on), small_amount_on(on))
+    policy = (suspension_on(on), small_amount_on(on), needs_reminder_on(on))
     return select(Member.id, credit.scalar_subquery(), merged, *policy).where(_of(Member.id, member_id))
 
 
@@ -102,25 +119,9 @@ def small_amount_on(day: date) -> ColumnElement[int]:
 
 
 def get_policy(day: date) -> Policy:
-    days, small_minor = db.session.execute(select(suspension_on(day), small_amount_on(day))).one()
-    return Policy(get_cluster().currency, days, small_minor or 0)
-
-
-def arrears_count_from(member_id: Any, day: date) -> ColumnElement[date]:
-    """Select a member's ``Standing.counts_from`` on a day; NULL while all that it has to pay is small change."""
-    item = aliased(OpenItem)
-    so_far = func.sum(item.to_pay_minor).over(order_by=item.due_on)
-    own = select(item.due_on, so_far.label("so_far")).where(item.member_id == member_id, open_on(day, item))
-    sums = own.correlate_except(item).subquery()
-    is_beyond = sums.c.so_far > func.coalesce(small_amount_on(day), 0)
-    return select(func.min(sums.c.due_on)).where(is_beyond).scalar_subquery()
-
-
-def last_voting_day(found: Standing, on: date) -> date | None:
-    """Return the day after which what is to pay suspends the vote of whoever owes it; None if it never does."""
-    if found.counts_from is None:
-        return None
-    return found.counts_from + timedelta(days=get_policy(on).suspend_after_days)
+    figures = select(suspension_on(day), small_amount_on(day), needs_reminder_on(day))
+    days, small_minor, needs_reminder = db.session.execute(figures).one()
+    return Policy(get_cluster().currency, days, small_minor or 0, needs_reminder)
 
 
 def warn_of_deferral(found: Standing, on: date) -> str:
@@ -128,16 +129,29 @@ def warn_of_deferral(found: Standing, on: date) -> str:
     return after_deferral(found, db.session.scalars(select(suspension_on(on))).one())
 
 
-def _list_dues(on: date, member_id: int | None) -> dict[int, list[Due]]:
+def _list_dues(statement: Select[*tuple[Any, ...]]) -> dict[int, list[Due]]:
     """Return by member its open instalments, oldest first, each with the name by which a sentence calls it."""
     dues: dict[int, list[Due]] = defaultdict(list)
-    rows: Sequence[Any] = db.session.execute(_select_dues(on, member_id)).all()
-    for key, kind, year, position, amount_minor, start, end, part_count, number, *item_values in rows:
+    rows: Sequence[Any] = db.session.execute(statement).all()
+    for (
+        key,
+        kind,
+        year,
+        position,
+        amount_minor,
+        start,
+        end,
+        part_count,
+        number,
+        *item_values,
+        mailed_at,
+        posted_on,
+    ) in rows:
         if period := period_between(start, end):
             label: str = _("%(period)s instalment", period=period)
         else:
             label = label_of(kind, year, position, part_count)
-        dues[key].append(Due(label, amount_minor, Item(*item_values), number))
+        dues[key].append(Due(label, amount_minor, Item(*item_values), number, first_reminded_on(mailed_at, posted_on)))
     return dues
 
 
@@ -152,12 +166,15 @@ def _select_dues(on: date, member_id: int | None) -> Select[*tuple[Any, ...]]:
         sibling.invoice_id == Instalment.invoice_id, sibling.plan == Instalment.plan
     )
     item_columns = [getattr(OpenItem, name) for name in Item._fields]
+    reminded = select_reminded(None if member_id is None else [member_id])
     return (
         select(OpenItem.member_id, Invoice.kind, Invoice.fiscal_year, Instalment.position, Instalment.amount_minor)
         .add_columns(Instalment.period_start, Instalment.period_end)
         .add_columns(parts_in_plan.scalar_subquery(), Invoice.number, *item_columns)
+        .add_columns(reminded.c.mailed_at, reminded.c.posted_on)
         .join(OpenItem.instalment)
         .join(OpenItem.invoice)
+        .outerjoin(reminded, and_(reminded.c.member_id == OpenItem.member_id, reminded.c.debt_id == DEBT_ID))
         .where(open_on(on), _of(OpenItem.member_id, member_id))
         .order_by(OpenItem.due_on, OpenItem.instalment_id)
     )

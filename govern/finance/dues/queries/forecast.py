@@ -16,6 +16,7 @@ from govern.finance.dues.models import AccountMovement, Deduction, InvoicePlan, 
 from govern.finance.dues.queries.accounts import get_policy, list_mergers, load_facts
 from govern.finance.dues.queries.declarations import first_day_of
 from govern.finance.dues.queries.reductions import IS_WAITING
+from govern.finance.dues.queries.reminded import list_reminded
 from govern.finance.dues.rules.account import Facts, MovementKind, Span, reckon
 from govern.finance.dues.rules.declarations import ReliefKind, sum_to_defer
 from govern.finance.dues.rules.standing import Due, Standing, standing
@@ -97,6 +98,10 @@ class Forecast:
         self.contacts = contacts_of(payers, today)
         self.voters = {member.id for member in list_roll(today, payers) if not why_no_vote(member)}
         self.policy = get_policy(today)
+
+    @cached_property
+    def reminded(self) -> dict[tuple[int, int], date | None]:
+        return list_reminded(self.facts)
 
     @cached_property
     def short_payments(self) -> dict[int | None, int]:
@@ -227,13 +232,20 @@ class Forecast:
         if edit is not None:
             edit(own)
         account = reckon(payer, on)
-        # The instalments need no names, because only the figures are used.
-        dues = [Due(what="", amount_minor=item.open_minor, item=item) for item in account.items]
+        debt_ids = {part.id: part.rank or part.id for relative in payer.family(on) for part in relative.parts}
+        dues = []
+        for item in account.items:
+            reminded_on = None
+            if item.due_on < on:
+                reminded_on = self.reminded.get((payer_id, debt_ids[item.instalment_id]))
+            # The instalments need no names, because only the figures are used.
+            dues.append(Due(what="", amount_minor=item.open_minor, item=item, reminded_on=reminded_on))
         return standing(dues, max(0, account.credit_minor), self.policy, on)
 
 
 def _replace_parts(own: Facts, plan: InvoicePlan, on: date) -> None:
     earlier = [part for part in own.parts if part.invoice_id == plan.invoice_id]
     own.parts = [part for part in own.parts if part.invoice_id != plan.invoice_id]
-    for position, (due_on, minor) in enumerate(plan.instalments):
+    # The keys are negative, so that no stored instalment lends them its reminders.
+    for position, (due_on, minor) in enumerate(plan.instalments, start=-len(plan.instalments)):
         own.parts.append(earlier[0]._replace(due_on=due_on, id=position, rank=0, span=Span(minor, on)))

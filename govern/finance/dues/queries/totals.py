@@ -11,7 +11,7 @@ from sqlalchemy import ColumnElement, Select, Subquery, and_, case, exists, func
 from govern.database.statements import build_once
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, OpenItem
-from govern.finance.dues.queries.accounts import arrears_count_from, open_on, small_amount_on, suspension_on
+from govern.finance.dues.queries.accounts import get_policy, list_suspended, open_on
 from govern.finance.dues.queries.discounts import discounted_on
 from govern.finance.dues.queries.invoices import credited_on, has_open, is_overdue, written_off_on
 from govern.finance.dues.rules.access import may_read_ledger
@@ -73,7 +73,6 @@ class OpenFigures:
     deferred_minor: int
     under_way_minor: int
     overdue_minor: int
-    suspend_after_days: int
 
     @property
     def open_minor(self) -> int:
@@ -130,15 +129,11 @@ def open_figures(on: date) -> OpenFigures:
         if due_on < on:
             overdue += int(to_pay_minor)
 
-    suspend_after_days = db.session.scalars(select(suspension_on(on))).one()
-    has_open_item = exists().where(OpenItem.member_id == Member.id, open_on(on))
-    last_harmless_day = on - timedelta(days=suspend_after_days)
-    costs_vote = and_(is_overdue(last_harmless_day), ~OpenItem.held)
-    late = select(Member.id).where(has_open_item.where(is_overdue(on)))
-    # Nearly always one instalment alone is more than the small amount, which spares adding them up.
-    is_large = OpenItem.to_pay_minor > func.coalesce(small_amount_on(on), 0)
-    adds_up = has_open_item.where(costs_vote) & (arrears_count_from(Member.id, on) < last_harmless_day)
-    suspended = select(Member.id).where(has_open_item.where(costs_vote, is_large) | adds_up, on_the_roll(on))
+    late = select(Member.id, on_the_roll(on)).where(
+        exists().where(OpenItem.member_id == Member.id, open_on(on), is_overdue(on))
+    )
+    is_on_roll = dict(db.session.execute(late).all())
+    suspended = list_suspended(on, get_policy(on)) if is_on_roll else {}
 
     # Plan 1 holds the instalments with which an invoice was issued; any later one was agreed.
     in_agreed_plan = OpenItem.instalment_id.in_(select(Instalment.id).where(Instalment.plan > 1))
@@ -146,14 +141,13 @@ def open_figures(on: date) -> OpenFigures:
     planned_members, planned_minor = db.session.execute(planned.where(open_on(on), in_agreed_plan)).one()
     return OpenFigures(
         ages=tuple(ages),
-        late_members=len(db.session.scalars(late).all()),
-        suspended_members=len(db.session.scalars(suspended).all()),
+        late_members=len(is_on_roll),
+        suspended_members=sum(is_on_roll[member_id] for member_id in suspended if member_id in is_on_roll),
         planned_members=planned_members,
         planned_minor=int(planned_minor),
         deferred_minor=sum(ages) - asked,
         under_way_minor=asked - to_pay,
         overdue_minor=overdue,
-        suspend_after_days=suspend_after_days,
     )
 
 

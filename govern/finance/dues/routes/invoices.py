@@ -9,11 +9,10 @@ from govern.finance.dues.actions.sending import send_invoice as send_one
 from govern.finance.dues.forms.invoices import PlanForm
 from govern.finance.dues.queries.accounts import has_waiting_plan
 from govern.finance.dues.queries.asking import ask_invoice
-from govern.finance.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices, sum_movements
+from govern.finance.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices
 from govern.finance.dues.queries.paying import list_payments_for
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.rules.access import may_manage_dues
-from govern.finance.dues.rules.account import MovementKind
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import (
     find_replacement,
@@ -86,7 +85,7 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
         parts=list_instalments(invoice, today),
         offers=list_offers([invoice.id])[invoice.id],
         payments=list_payments_for(actor(), invoice, replaced) if row.paid_minor and not row.moved else [],
-        recovered=sum_movements(invoice, MovementKind.RECOVERY),
+        recovered=row.recovered_minor,
         proposed=has_waiting_plan(invoice),
         related=related,
         replacement=None if row.live else find_replacement(invoice),

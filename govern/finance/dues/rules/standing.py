@@ -1,11 +1,12 @@
 """How late a member is, whether it may vote, and how to say so. Pure; minor units, days of the cluster.
 
 A member that is asked for something overdue for longer than the tariff allows cannot take part in the votes that open
-meanwhile. Paying later counts from the next vote on.
+meanwhile, provided that it was reminded of that debt and has had time to answer. Paying later counts from the next
+vote on.
 """
 
 from bisect import bisect_left
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import StrEnum
@@ -19,6 +20,8 @@ from govern.kernel.messages import ngettext
 
 DAYS_TO_PAY = 30
 """An invoice issued too late for the tariff's due day is due this many days after its issue."""
+DAYS_TO_ANSWER = 14
+"""A debt costs nothing until so many days have passed since its reminder: the member may have paid it."""
 AGES = (0, 30, 60, 90)
 """Days late that end a band: not due, 1 to 30, 31 to 60, 61 to 90; the last band has no end."""
 HELD = _("Voting rights continue for as long as the approved relief lasts, despite the arrears.")
@@ -52,11 +55,15 @@ class InvoiceState(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Policy:
-    """More than so many days overdue suspend the vote. They count once the overdue sum exceeds ``small_minor``."""
+    """More than so many days overdue suspend the vote. They count once the overdue sum exceeds ``small_minor``.
+
+    ``needs_reminder`` is false for the days before an upgrade brought that rule.
+    """
 
     currency: str
     suspend_after_days: int = 90
     small_minor: int = 0
+    needs_reminder: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +74,8 @@ class Due:
     amount_minor: int
     item: Item
     number: str = ""
+    reminded_on: date | None = None
+    """When the first reminder of it to this member left by email or was posted."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,6 +107,14 @@ class Standing:
     after_deferral: str = ""
     counts_from: date | None = None
     """The due day from which more than the small amount is overdue, or will be."""
+    earliest_last_day: date | None = None
+    """The day after which the vote is suspended if the member is reminded today, or has been."""
+    is_untold: bool = False
+    """It is late, and its vote will last longer for want of a reminder."""
+    suspending_ids: frozenset[int] = frozenset()
+    """The instalments that cost the vote."""
+    deciding: Item | None = None
+    """The one of them that took their sum beyond the small amount."""
 
     @property
     def balance_minor(self) -> int:
@@ -184,7 +201,8 @@ def sum_up(items: Sequence[OpenAmounts], on: date) -> Standing:
 def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -> Standing:
     """Return whether a member may vote on a day, what it owes, and the sentences that tell it so.
 
-    ``dues`` are its open instalments, oldest first. The oldest that takes the sum beyond the small amount decides.
+    ``dues`` are its open instalments, oldest first. Of those that it was reminded of in time, the one that takes
+    the sum beyond the small amount decides.
     """
     if not dues and credit_minor:
         return _in_credit(credit_minor, policy)
@@ -198,50 +216,82 @@ def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -
     if oldest is None:
         return replace(sums, reason=_nothing_to_pay(sums, policy))
 
-    due_on = oldest.item.due_on
-    days_overdue = max(0, (on - due_on).days)
+    sums = replace(sums, days_overdue=max(0, (on - oldest.item.due_on).days))
     small_count = count_small((item.to_pay_minor for item in items), policy.small_minor)
-    deciding = dues[small_count] if small_count < len(dues) else None
-    if deciding:
-        sums = replace(sums, counts_from=deciding.item.due_on)
+    first_large = dues[small_count] if small_count < len(dues) else None
+    if first_large:
+        sums = replace(sums, counts_from=first_large.item.due_on)
     if 0 < sums.overdue_minor <= policy.small_minor:
         small = _(
             "%(amount)s is overdue. So small an amount does not affect the vote, unless more becomes overdue.",
             amount=Money(sums.overdue_minor, policy.currency),
         )
-        return replace(sums, days_overdue=days_overdue, reason=small)
-    to_quote = oldest.number
-    if deciding and sums.overdue_minor:
-        # Last year's small change must not suspend the vote on the first day that this year's dues are late.
-        oldest = deciding
-        due_on = deciding.item.due_on
-    # The vote is lost after MORE than the days of the tariff, so what fell due on this day is still harmless.
-    last_harmless_due_day = on - timedelta(days=policy.suspend_after_days)
-    is_too_late = due_on < last_harmless_due_day
-    if is_too_late and oldest.item.held:
-        return replace(sums, days_overdue=days_overdue, reason=HELD)
+        return replace(sums, reason=small)
+    if first_large is None or not sums.overdue_minor:
+        return replace(sums, reason=_next_due(oldest, sums, policy, on))
 
-    if not sums.overdue_minor and sums.next_minor != oldest.amount_minor:
-        # Part of the instalment is paid, or others share its day. Naming its amount would ask for the wrong sum.
-        reason: str = _("%(amount)s is due on %(day)s.", amount=Money(sums.next_minor, policy.currency), day=due_on)
-    else:
-        reason = _reason(oldest, policy, on)
-    suspending_minor = 0
-    if is_too_late:
-        suspending_minor = sum(item.to_pay_minor for item in items if item.due_on < last_harmless_due_day)
-    way_out = _way_out(due_on, sums.overdue_minor, suspending_minor, policy, on)
+    found = _judge_arrears(dues, sums, first_large, policy, on)
     has_several = len({item.invoice_id for item in items}) > 1
-    if way_out and to_quote and (is_too_late or has_several):
+    if found.way_out and oldest.number and (has_several or not found.good):
         # Money that names a later invoice would leave this one unpaid.
-        way_out = _("%(advice)s When you pay, quote bill %(number)s.", advice=way_out, number=to_quote)
+        way_out = _("%(advice)s When you pay, quote bill %(number)s.", advice=found.way_out, number=oldest.number)
+        return replace(found, way_out=way_out)
+    return found
+
+
+def _judge_arrears(dues: Sequence[Due], sums: Standing, first_large: Due, policy: Policy, on: date) -> Standing:
+    """Decide the vote of a member that is late with more than the small amount."""
+    late = [due for due in dues if due.item.to_pay_minor and due.item.due_on < on]
+    last_days = {}
+    if_reminded_today = {}
+    for due in late:
+        is_reminded = due.reminded_on is not None and due.reminded_on <= on
+        if_reminded_today[due] = last_voting_day(due.item.due_on, min(due.reminded_on or on, on), policy)
+        if is_reminded or not policy.needs_reminder:
+            last_days[due] = if_reminded_today[due]
+    earliest = if_reminded_today[_find_deciding(if_reminded_today, policy) or first_large]
+    deciding = _find_deciding(last_days, policy)
+    last_day = last_days[deciding] if deciding else None
+    is_held = first_large.item.held
+    sums = replace(sums, earliest_last_day=earliest)
+
+    if is_held and (on - first_large.item.due_on).days > policy.suspend_after_days:
+        return replace(sums, reason=HELD)
+    if deciding is None or last_day is None or on <= last_day:
+        return replace(
+            sums,
+            is_untold=last_day != earliest and not is_held,
+            reason=_reason(first_large, policy, on, suspends=False),
+            way_out=_way_to_keep(Money(sums.overdue_minor, policy.currency), last_day, earliest),
+        )
+    suspending = [due for due, day in last_days.items() if day < on]
+    # Money pays the oldest first, so an older debt stands in the way even if nobody was reminded of it.
+    suspending_minor = sum(due.item.to_pay_minor for due in late[: late.index(suspending[-1]) + 1])
     return replace(
         sums,
-        good=not is_too_late,
-        days_overdue=days_overdue,
+        good=False,
         suspending_minor=suspending_minor,
-        reason=reason,
-        way_out=way_out,
+        suspending_ids=frozenset(due.item.instalment_id for due in suspending),
+        deciding=deciding.item,
+        reason=_reason(deciding, policy, on, suspends=True),
+        way_out=_way_back(sums.overdue_minor, suspending_minor, policy),
     )
+
+
+def last_voting_day(due_on: date, reminded_on: date, policy: Policy) -> date:
+    """Return the last day on which a debt is harmless: the vote is lost after MORE than the days of the tariff."""
+    last_day = due_on + timedelta(days=policy.suspend_after_days)
+    if not policy.needs_reminder:
+        return last_day
+    return max(last_day, reminded_on + timedelta(days=DAYS_TO_ANSWER - 1))
+
+
+def _find_deciding(last_days: Mapping[Due, date], policy: Policy) -> Due | None:
+    """Return the debt with whose last day more than the small amount has run out of time."""
+    # Last year's small change must not suspend the vote on the first day that this year's dues are late.
+    in_order = sorted(last_days, key=last_days.__getitem__)
+    small_count = count_small((due.item.to_pay_minor for due in in_order), policy.small_minor)
+    return in_order[small_count] if small_count < len(in_order) else None
 
 
 def count_small(amounts: Iterable[int], small_minor: int) -> int:
@@ -256,7 +306,9 @@ def after_deferral(found: Standing, suspend_after_days: int) -> str:
     last_day = max(found.deferred_until, found.deferred_due_on + timedelta(days=suspend_after_days))
     return _(
         "If the deferred amount is not paid by %(until)s, it will count as overdue from its due "
-        "date, %(due)s. The vote can then be suspended after %(day)s.",
+        "date, %(due)s. Voting rights can then be suspended after %(day)s, but only %(days)s days or more after a "
+        "reminder.",
+        days=DAYS_TO_ANSWER,
         until=found.deferred_until,
         due=found.deferred_due_on,
         day=last_day,
@@ -278,16 +330,23 @@ def _in_credit(credit: int, policy: Policy) -> Standing:
     return Standing(reason=reason, credit_minor=credit)
 
 
-def _reason(oldest: Due, policy: Policy, on: date) -> str:
-    """Say when the oldest instalment to pay is due or how late it is, and whether that suspends the vote."""
+def _next_due(oldest: Due, sums: Standing, policy: Policy, on: date) -> str:
+    """Say what is due next, where nothing is late."""
     due_on = oldest.item.due_on
+    amount = Money(sums.next_minor, policy.currency)
+    if sums.next_minor != oldest.amount_minor:
+        # Part of the instalment is paid, or others share its day. Naming its amount would ask for the wrong sum.
+        return _("%(amount)s is due on %(day)s.", amount=amount, day=due_on)
+    if due_on == on:
+        return _("The %(what)s of %(amount)s is due today.", what=oldest.what, amount=amount)
+    return _("The %(what)s of %(amount)s is due on %(day)s.", what=oldest.what, amount=amount, day=due_on)
+
+
+def _reason(oldest: Due, policy: Policy, on: date, *, suspends: bool) -> str:
+    """Say how late an instalment is, and whether that suspends the vote. Frozen rolls hold these words."""
     open_minor = oldest.item.to_pay_minor
     values = {"what": oldest.what, "amount": Money(oldest.amount_minor, policy.currency)}
-    days = (on - due_on).days
-    if days == 0:
-        return _("The %(what)s of %(amount)s is due today.", **values)
-    if days < 0:
-        return _("The %(what)s of %(amount)s is due on %(day)s.", day=due_on, **values)
+    days = (on - oldest.item.due_on).days
     if open_minor == oldest.amount_minor:
         late = ngettext(
             "The %(what)s of %(amount)s is %(num)s day late",
@@ -303,24 +362,37 @@ def _reason(oldest: Due, policy: Policy, on: date) -> str:
             rest=Money(open_minor, policy.currency),
             **values,
         )
-    limit = policy.suspend_after_days
-    if days > limit:
+    if suspends:
         return ngettext(
             "%(late)s, and the vote is suspended after more than %(num)s day.",
             "%(late)s, and the vote is suspended after more than %(num)s days.",
-            limit,
+            policy.suspend_after_days,
             late=late,
         )
     return _("%(late)s.", late=late)
 
 
-def _way_out(due_on: date, overdue_minor: int, suspending_minor: int, policy: Policy, on: date) -> str:
-    """Say how a member that is late keeps its vote or gets it back; "" if it is not late."""
-    if due_on >= on:
-        return ""
+def _way_to_keep(overdue: Money, last_day: date | None, earliest: date) -> str:
+    """Say how a member that is late keeps its vote. It has no ``last_day`` until it is reminded."""
+    if last_day is None:
+        return _(
+            "Pay %(amount)s, or ask for instalments or a concession. Voting rights can be suspended after %(day)s, "
+            "but only %(days)s days or more after a reminder.",
+            amount=overdue,
+            day=earliest,
+            days=DAYS_TO_ANSWER,
+        )
+    return _(
+        "Pay %(amount)s or ask for instalments or relief by %(day)s; after that date the vote will be suspended.",
+        amount=overdue,
+        day=last_day,
+    )
+
+
+def _way_back(overdue_minor: int, suspending_minor: int, policy: Policy) -> str:
+    """Say how a member gets its vote back."""
     overdue = Money(overdue_minor, policy.currency)
-    last_voting_day = due_on + timedelta(days=policy.suspend_after_days)
-    if 0 < suspending_minor < overdue_minor:
+    if suspending_minor < overdue_minor:
         # Only the oldest debts suspend it, so less than all that is late brings the vote back.
         return _(
             "%(amount)s is overdue in total. To have the vote restored today, pay at least %(least)s."
@@ -329,16 +401,10 @@ def _way_out(due_on: date, overdue_minor: int, suspending_minor: int, policy: Po
             amount=overdue,
             least=Money(suspending_minor, policy.currency),
         )
-    if on > last_voting_day:
-        return _(
-            "Pay %(amount)s or ask for instalments or relief; the right to vote will be restored on "
-            "the day the payment is recorded or the request is agreed.",
-            amount=overdue,
-        )
     return _(
-        "Pay %(amount)s or ask for instalments or relief by %(day)s; after that date the vote will be suspended.",
+        "Pay %(amount)s or ask for instalments or relief; the right to vote will be restored on "
+        "the day the payment is recorded or the request is agreed.",
         amount=overdue,
-        day=last_voting_day,
     )
 
 

@@ -1,6 +1,7 @@
 """Propose the exclusion of members that are very late, and withdraw the proposal once they have paid."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import date
 from itertools import groupby
 from operator import attrgetter
@@ -10,15 +11,17 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.dues.models import OpenItem
-from govern.finance.dues.queries.accounts import list_open_items, list_standing
+from govern.finance.dues.queries.accounts import get_policy, list_open_items, list_standing, list_suspended
 from govern.finance.dues.queries.tariffs import find_tariff
+from govern.finance.dues.rules.account import Item
 from govern.finance.dues.rules.standing import Standing
 from govern.finance.dunning import signals
 from govern.finance.dunning.models import ExclusionProposal
-from govern.finance.dunning.queries import list_lately_deferred, oldest_late, why_stopped
+from govern.finance.dunning.queries import list_lately_deferred, why_stopped
 from govern.finance.dunning.rules.exclusions import Exclusion
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
+from govern.people.members.queries.register import list_names
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, today_here
 
@@ -35,9 +38,12 @@ def propose_exclusions(_arguments: Mapping[str, Any] | None = None) -> None:
     proposed_already = set(db.session.scalars(select(ExclusionProposal.instalment_id)))
     # When a deferral ends its sum is very late at once, and the member has had no time to answer.
     spared = proposed_already | list_lately_deferred(today)
-    very_late = oldest_late(today, tariff.exclude_after_days)
-    standings = list_standing(today)
-    exclusions = [_exclusion(item, standings, today) for item in very_late if item.instalment_id not in spared]
+    very_late = list_suspended(today, replace(get_policy(today), suspend_after_days=tariff.exclude_after_days))
+    exclusions = []
+    for member in sorted(list_names(), key=attrgetter("code")):
+        standing = very_late.get(member.id)
+        if standing and standing.deciding and standing.deciding.instalment_id not in spared:
+            exclusions.append(_exclusion(member.id, member.name, standing.deciding, standing, today))
     now = clock.now()  # one instant for all, by which the proposals of a round are found again
     for exclusion in exclusions:
         values = {
@@ -52,9 +58,8 @@ def propose_exclusions(_arguments: Mapping[str, Any] | None = None) -> None:
         signals.exclusions_proposed.send(SYSTEM, exclusions)
 
 
-def _exclusion(item: OpenItem, standings: Mapping[int, Standing], today: date) -> Exclusion:
-    overdue_minor = standings[item.member_id].overdue_minor
-    return Exclusion(item.member_id, item.member.name, item.instalment_id, (today - item.due_on).days, overdue_minor)
+def _exclusion(member_id: int, name: str, item: Item | OpenItem, standing: Standing, today: date) -> Exclusion:
+    return Exclusion(member_id, name, item.instalment_id, (today - item.due_on).days, standing.overdue_minor)
 
 
 def withdraw_exclusions() -> list[tuple[list[int], list[Exclusion]]]:
@@ -81,7 +86,7 @@ def withdraw_exclusions() -> list[tuple[list[int], list[Exclusion]]]:
             item = still_to_pay.get(proposal.instalment_id)
             # After a merger the successor owes the instalment, and the proposal was not about the successor.
             if item is not None and item.member_id == proposal.member_id:
-                remaining.append(_exclusion(item, standings, today))
+                remaining.append(_exclusion(item.member_id, item.member.name, item, standings[item.member_id], today))
                 continue
             after = {"instalment_id": proposal.instalment_id}
             record(SYSTEM, "exclusion.withdrawn", "member", proposal.member_id, after=after)

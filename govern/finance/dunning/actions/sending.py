@@ -1,6 +1,7 @@
 """Send reminders. A person asks for a run, and the worker sends it."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -10,10 +11,21 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.invoicing import charge_costs
+from govern.finance.dues.queries.accounts import get_policy
 from govern.finance.dunning.mails import ReminderText
-from govern.finance.dunning.models import DunningItem, DunningLetter, DunningNotice, DunningRun
-from govern.finance.dunning.queries import REMINDER_TOPIC, get_notice, get_terms, list_cases, preview
-from govern.finance.dunning.rules.schedule import DunningStep
+from govern.finance.dunning.models import DunningItem, DunningLetter, DunningMention, DunningNotice, DunningRun
+from govern.finance.dunning.queries import (
+    REMINDER_TOPIC,
+    Preview,
+    bank_known_until,
+    get_notice,
+    get_terms,
+    list_cases,
+    list_untold_cases,
+    preview,
+    was_last_reminded_by_letter,
+)
+from govern.finance.dunning.rules.schedule import Case, DunningStep
 from govern.finance.dunning.rules.texts import find_language
 from govern.finance.invoices.actions.sending import ENCLOSURE, note_sendings
 from govern.finance.invoices.queries.invoices import SENDING_TOPIC, get_invoice
@@ -22,12 +34,12 @@ from govern.finance.invoices.queries.papers import party_of
 from govern.finance.invoices.queries.payers import Contact, contacts_of
 from govern.finance.ledger.rules.booking_texts import compose_text
 from govern.kernel import clock
-from govern.kernel.actor import Actor, Capacity
+from govern.kernel.actor import SYSTEM, Actor, Capacity
 from govern.kernel.countries import country_names
 from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.members.queries.register import get_member
+from govern.people.members.queries.register import get_card, get_member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.jobs.actions.queue import enqueue
@@ -39,10 +51,13 @@ from govern.services.notifications.rules.shape import Words
 SEND_JOB = "dunning.send"
 
 
-def ask_sending(actor: Actor) -> DunningRun:
-    """Have the worker send what is due. RuleBrokenError while the bank is not known well enough, or nothing is due."""
+def ask_sending(actor: Actor, *, to_untold: bool = False) -> DunningRun:
+    """Have the worker send what is due. RuleBrokenError while the bank is not known well enough, or nothing is due.
+
+    ``to_untold``: send instead a notice to every voter that is late and has had none.
+    """
     lock_accounts()
-    outlook = preview(today_here(), get_cluster().currency)
+    outlook = _plan_run(today_here(), to_untold=to_untold)
     if outlook.stopped:
         raise RuleBrokenError(outlook.stopped)
     if not outlook.due:
@@ -51,14 +66,38 @@ def ask_sending(actor: Actor) -> DunningRun:
         check_numbering(today_here().year)
     if db.session.scalar(select(DunningRun.id).where(DunningRun.ended_at.is_(None))) is not None:
         raise RuleBrokenError(_("Reminders are already being sent."))
-    run = DunningRun(
-        asked_at=clock.now(), asked_by_id=actor.user_id or 0, asked_by=actor.name, bank_day=outlook.bank_day
-    )
+    run = _add_run(actor, outlook.bank_day)
+    record(actor, "dunning.asked", "dunning_run", run.id, after={"due": len(outlook.due), "bank_day": outlook.bank_day})
+    enqueue(f"dunning:{run.id}", SEND_JOB, {"run": run.id, "to_untold": to_untold})
+    return run
+
+
+def _plan_run(on: date, *, to_untold: bool) -> Preview:
+    currency = get_cluster().currency
+    if not to_untold:
+        return preview(on, currency)
+    notices = tuple(DunningStep(case, is_notice=True) for case in list_untold_cases(on) if case.lacks_notice)
+    return replace(preview(on, currency, cases=()), due=notices)
+
+
+def _add_run(actor: Actor, bank_day: date | None) -> DunningRun:
+    run = DunningRun(asked_at=clock.now(), asked_by_id=actor.user_id or 0, asked_by=actor.name, bank_day=bank_day)
     db.session.add(run)
     db.session.flush()
-    record(actor, "dunning.asked", "dunning_run", run.id, after={"due": len(outlook.due), "bank_day": outlook.bank_day})
-    enqueue(f"dunning:{run.id}", SEND_JOB, {"run": run.id})
     return run
+
+
+def write_suspension_letter(member_id: int) -> None:
+    """Put the news of a suspension among the letters to post, where no email reaches the member."""
+    today = today_here()
+    has_address = bool(contacts_of([member_id], today).get(member_id))
+    if (has_address and not was_last_reminded_by_letter(member_id)) or get_card(member_id).no_vote:
+        return
+    (case,) = list_cases(today, member_id)
+    run = _add_run(SYSTEM, bank_known_until())
+    run.ended_at = run.asked_at
+    run.notices = 1
+    _send(SYSTEM, run, DunningStep(case, is_notice=True), people=[], on=today)
 
 
 def send_in_worker(arguments: Mapping[str, Any]) -> None:
@@ -69,7 +108,7 @@ def send_in_worker(arguments: Mapping[str, Any]) -> None:
         return
     actor = Actor(run.asked_by_id, run.asked_by, Capacity.STAFF)
     on = today_here()
-    outlook = preview(on, get_cluster().currency)
+    outlook = _plan_run(on, to_untold=arguments.get("to_untold", False))
     if not outlook.stopped:
         contacts = contacts_of([step.case.member_id for step in outlook.due], on)
         for step in outlook.due:
@@ -120,6 +159,8 @@ def _send(actor: Actor, run: DunningRun, step: DunningStep, people: list[Contact
         for part, level in step.parts
     ]
     db.session.add_all(items)
+    others = {part.instalment_id for part in case.parts} - {item.instalment_id for item in items}
+    db.session.add_all(DunningMention(notice_id=notice.id, instalment_id=key) for key in sorted(others))
     db.session.flush()
     enclosure = f"{ENCLOSURE}:{reminder.enclosed.id}" if reminder.enclosed else ""
     keys = []
@@ -143,10 +184,7 @@ def rewrite_reminder(key: Sequence[str]) -> Words | None:
     notice = get_notice(int(key[0]))
     today = today_here()
     case = next(iter(list_cases(today, notice.member_id)), None)
-    if case is None or case.held or case.total <= get_terms(today).tolerance_minor:
-        return None
-    # What fell late since was never reminded of, and must not get the words of a later level.
-    if not any(part.sent for part in case.parts):
+    if case is None or not _is_still_wanted(notice, case, today):
         return None
     fee = get_invoice(notice.fee_invoice_id) if notice.fee_invoice_id else None
     words = ReminderText(case, level=notice.level, fee=fee, language=notice.language, on=today).as_mail()
@@ -158,6 +196,15 @@ def rewrite_reminder(key: Sequence[str]) -> Words | None:
             amount=Money(notice.total_minor, notice.currency),
         )
     return words
+
+
+def _is_still_wanted(notice: DunningNotice, case: Case, today: date) -> bool:
+    if not notice.level:
+        return (case.is_paused or not case.held) and case.total > get_policy(today).small_minor
+    if case.held or case.total <= get_terms(today).tolerance_minor:
+        return False
+    # What fell late since was never reminded of, and must not get the words of a later level.
+    return any(part.sent for part in case.parts)
 
 
 def note_posted(actor: Actor, notice: DunningNotice, *, on: date) -> DunningLetter:

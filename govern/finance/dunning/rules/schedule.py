@@ -1,7 +1,7 @@
 """Who is reminded of what and when, or why not. Pure; minor units, days of the cluster."""
 
 import json
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
@@ -47,6 +47,8 @@ class LateInstalment:
     sent: int = 0
     sent_on: date | None = None
     period: Period | None = None
+    has_notice: bool = False
+    """A notice to this member names it, and has got out, is on its way or waits to be posted."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,11 +63,17 @@ class Case:
     extra_days: int = 0
     no_fee: bool = False
     language: str = ""
+    is_paused: bool = False
+    """It is ``held`` by nothing but the secretariat's pause."""
 
     @property
     def total(self) -> int:
         """Everything late, minor units."""
         return sum(part.open_minor for part in self.parts)
+
+    @property
+    def lacks_notice(self) -> bool:
+        return not all(part.has_notice for part in self.parts)
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +87,12 @@ class DunningStep:
     why_not: str = ""
     ended: bool = False
     """Every level was sent: from here on somebody has to decide."""
+    is_notice: bool = False
+    """It gets a notice of level 0: without a fee, and only so that it knows of the debt."""
+
+    @property
+    def is_sent(self) -> bool:
+        return bool(self.level) or self.is_notice
 
 
 BankDays = Sequence[tuple[str, date | None]]
@@ -169,6 +183,29 @@ def decide_step(case: Case, terms: Terms, on: date, currency: str) -> DunningSte
     level = max(part_level for _part, part_level in parts_with_level)
     fee_minor = 0 if case.no_fee else terms.levels[level - 1].fee_minor
     return DunningStep(case, level=level, fee_minor=fee_minor, parts=parts_with_level)
+
+
+def needs_notice(case: Case, terms: Terms, on: date) -> bool:
+    """Return whether a member that gets no reminder has yet to hear of a debt of which others would be reminded."""
+    if not terms.levels or (case.held and not case.is_paused):
+        return False
+    small_count = count_small((part.open_minor for part in case.parts), terms.tolerance_minor)
+    if small_count == len(case.parts):
+        return False
+    oldest = case.parts[small_count]
+    return not oldest.has_notice and (on - oldest.due_on).days >= terms.levels[0].days
+
+
+def add_notices(steps: Sequence[DunningStep], untold: Collection[int]) -> list[DunningStep]:
+    """Give these members a notice, so that neither a pause nor extra days decide who keeps the vote.
+
+    Those whom the secretariat spares get it only when others are written to.
+    """
+    noticed = [step.case for step in steps if step.case.member_id in untold]
+    is_anybody_due = any(step.level for step in steps) or not all(case.is_paused or case.extra_days for case in noticed)
+    if not is_anybody_due:
+        return list(steps)
+    return [DunningStep(step.case, is_notice=True) if step.case.member_id in untold else step for step in steps]
 
 
 def _next_level_day(part: LateInstalment, case: Case, terms: Terms) -> date:

@@ -58,6 +58,11 @@ def text_of(template: str, values: Mapping[str, str]) -> str:
     return PLACE.sub(lambda place: values.get(place.group(1), place.group()), template)
 
 
+def without_account(template: str) -> str:
+    """Leave out the line "Account: {iban}", for a cluster that has no bank account."""
+    return "\n".join(line for line in template.split("\n") if not line.rstrip().endswith(": {iban}"))
+
+
 def find_language(code: str) -> str:
     """Return the code under which texts in a language are kept: pt_PT for "pt" or "PT"; "" for what is no language."""
     try:
@@ -94,6 +99,8 @@ def check_text(subject: str, body: str) -> None:
 
 def default_text(level: int, *, is_suspended: bool = False, may_vote: bool = True) -> tuple[str, str]:
     """Return Govern's own subject and text of a level, counted from 1. Levels beyond the third repeat the third."""
+    if not level:
+        return _notice_text(is_suspended=is_suspended, may_vote=may_vote)
     texts = list(TEXTS)
     if not may_vote:
         # It has left, or has no vote whatever it pays.
@@ -103,3 +110,14 @@ def default_text(level: int, *, is_suspended: bool = False, may_vote: bool = Tru
         # The later levels warn of the day on which the vote is lost, and that has passed.
         texts[1:] = TEXTS_WHEN_SUSPENDED
     return texts[min(level, len(texts)) - 1]
+
+
+def _notice_text(*, is_suspended: bool, may_vote: bool) -> tuple[str, str]:
+    """Return the words of level 0, which is sent for the sake of the vote and so speaks of it."""
+    if not may_vote:
+        return TEXTS[0]
+    if is_suspended:
+        return _("Your voting rights are suspended until you pay"), PLAIN_TEXT
+    first_subject, _plain = TEXTS[0]
+    _subject, warning = TEXTS[1]
+    return first_subject, warning

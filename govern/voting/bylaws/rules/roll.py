@@ -51,10 +51,11 @@ class RollLine:
     recusal_ground: str = ""
     casting: bool = False
     needs_mandate: bool = False
+    is_untold_debtor: bool = False
 
 
 LONGEST_RESOLUTION = 100
-FROZEN = tuple(each.name for each in fields(RollLine) if each.name != "needs_mandate")
+FROZEN = tuple(each.name for each in fields(RollLine) if each.name not in {"needs_mandate", "is_untold_debtor"})
 """What is kept of a line, and hashed, when the vote opens."""
 
 
@@ -90,6 +91,7 @@ def member_line(member: RollMember, standing: Standing, weight: int) -> RollLine
         entitled=not reason,
         reason=reason,
         needs_mandate=member.needs_mandate,
+        is_untold_debtor=standing.is_untold and not why_no_vote(member),
     )
 
 

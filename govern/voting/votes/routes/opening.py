@@ -15,7 +15,8 @@ from werkzeug.wrappers import Response
 from govern.counting.electors import Elector
 from govern.counting.motion import count_motion
 from govern.finance.dues.queries.reductions import sum_waiting
-from govern.finance.dunning.queries import bank_known_until, list_untold_debtors
+from govern.finance.dunning.queries import UntoldDebtors, bank_known_until, list_cases, name_untold_debtors
+from govern.finance.dunning.rules.access import may_remind
 from govern.people.accounts.queries.people import list_invited, list_seat_holders
 from govern.people.members.rules.admission import SUBJECT as ADMISSION
 from govern.services.cluster.queries import today_here, translated_for, uses
@@ -254,6 +255,7 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         "vote_labels": labels,
         "unreached": list_unreached(vote.vote.body_id),
         "untold_debtors": _name_untold_debtors(planned),
+        "may_remind": may_remind(actor()),
         "untold_recused": _name_untold_recused(planned, vote),
         "remarks": [
             *remark_on_footing(planned, vote),
@@ -318,10 +320,10 @@ def _remark_on_arrears(planned: Opening) -> list[Remark]:
     return [Remark(title, f"{read} {since}")]
 
 
-def _name_untold_debtors(planned: Opening) -> list[str]:
-    suspended = [line for line in planned.roll if is_for_late_dues(line.reason)]
-    untold = list_untold_debtors(planned.day) if suspended else {}
-    return [line.label for line in suspended if line.member_id in untold]
+def _name_untold_debtors(planned: Opening) -> UntoldDebtors:
+    untold = {line.member_id for line in planned.roll if line.is_untold_debtor}
+    cases = list_cases(today_here()) if untold else []
+    return name_untold_debtors([case for case in cases if case.member_id in untold])
 
 
 def _name_untold_recused(planned: Opening, vote: VoteDetail) -> list[str]:

@@ -1,5 +1,6 @@
 """When late dues suspend the vote, what a member is told, and which reliefs can be granted."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
@@ -36,8 +37,9 @@ def eur(minor):
 
 
 def due(offset, minor=100, **changes):
+    """It was reminded of on the first day that it was late."""
     item = Item(1, 7, day(offset), minor, minor, minor, None, None, held=False)
-    return Due("fee", 100, item._replace(**changes))
+    return Due("fee", 100, item._replace(**changes), reminded_on=day(offset + 1))
 
 
 DEFERRED = {"asked_minor": 0, "to_pay_minor": 0, "deferred_until": day(9)}
@@ -76,6 +78,29 @@ def test_standing(dues, figures, reason, way_out):
     assert says(found.way_out, way_out)
 
 
+@pytest.mark.parametrize(
+    ("reminded", "good", "way_out"),
+    [
+        (None, True, f"can be suspended after {shown(day(13))}, but only"),
+        (1, True, f"can be suspended after {shown(day(13))}, but only"),
+        (0, True, f"by {shown(day(13))}; after that date the vote will be suspended"),
+        (-13, True, f"by {shown(TODAY)}; after that date the vote will be suspended"),
+        (-14, False, "will be restored"),
+    ],
+)
+def test_a_debt_costs_the_vote_only_14_days_after_its_reminder(reminded, good, way_out):
+    debt = replace(due(-200), reminded_on=None if reminded is None else day(reminded))
+    found = standing([debt], 0, Policy("EUR"), TODAY)
+    assert (found.good, found.is_untold) == (good, reminded in {None, 1})
+    assert says(found.way_out, way_out)
+    assert not standing([debt], 0, Policy("EUR", needs_reminder=False), TODAY).good
+
+
+def test_only_what_was_reminded_counts_towards_the_small_amount():
+    dues = [due(-300, 15), replace(due(-200), reminded_on=None)]
+    assert standing(dues, 0, Policy("EUR", small_minor=20), TODAY).good
+
+
 def test_credit_is_named():
     found = standing([], 30, Policy("EUR"), TODAY)
     assert found.balance_minor == -30
@@ -101,7 +126,7 @@ def test_sums_and_what_to_pay_next():
 def test_a_deferral_does_not_move_the_due_day(due_offset, last_offset):
     warning = standing([due(due_offset, **DEFERRED)], 0, Policy("EUR"), TODAY).after_deferral
     assert says(warning, f"by {shown(day(9))}, it will count as overdue from its due date, {shown(day(due_offset))}.")
-    assert warning.endswith(f"after {shown(day(last_offset))}.")
+    assert warning.endswith(f"after {shown(day(last_offset))}, but only 14 days or more after a reminder.")
     assert after_deferral(Standing(deferred_until=TODAY), 90) == ""
 
 
