@@ -112,6 +112,8 @@ def test_for_an_account_outside_the_eea_the_town_is_asked_and_never_guessed(app,
     content = content_of(get_file(batch.file_id)).decode()
     xmlschema.XMLSchema(str(files("sepaxml") / "schemas" / f"{version}.xsd")).validate(content)
     address = "<PstCd>W1G 9PF</PstCd><TwnNm>London</TwnNm><Ctry>GB</Ctry><AdrLine>12 Mews Lane</AdrLine>"
+    if version == "pain.008.001.02":
+        address = "<Ctry>GB</Ctry><AdrLine>12 Mews Lane</AdrLine><AdrLine>W1G 9PF London</AdrLine>"
     assert f"<PstlAdr>{address}</PstlAdr>" in content
 
 

@@ -31,6 +31,10 @@ class LastCollectionForm(EditForm):
     collected_before_on = DateField(_l("Last collection before you started using Govern"), [Optional()])
 
 
+class BicForm(EditForm):
+    bic = StringField(_l("BIC"), [Required(), Length(max=LONG)])
+
+
 class BatchForm(FlaskForm):
     scheme = RadioField(_l("Scheme"), choices=SCHEMES, default="CORE", validators=[Required()])
     collect_on = DayToCome(_l("Collection date"), [Required()])

@@ -9,6 +9,7 @@ from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.finance.direct_debits.rules.bank_file import postal_address
 from govern.finance.direct_debits.rules.batches import BatchState
+from govern.finance.direct_debits.rules.countries import is_in_sepa, lacks_bic
 from govern.finance.direct_debits.rules.mandates import Scheme, is_spent
 from govern.finance.invoices.models import Invoice
 from govern.people.members.models import Member
@@ -42,9 +43,19 @@ class Mandate(Model):
     member: Mapped[Member] = relationship()
 
     @property
-    def lacks_address(self) -> bool:
-        """Whether banks ask for the member's address, and its fields are not filled in."""
-        return postal_address(self.iban, self.member.postal) is None
+    def is_outside_sepa(self) -> bool:
+        """Earlier versions took such accounts, and those that lack a BIC."""
+        return not is_in_sepa(self.iban)
+
+    @property
+    def lacks_bic(self) -> bool:
+        return is_in_sepa(self.iban) and lacks_bic(self.iban, self.bic)
+
+    def lacks_address(self, creditor_iban: str) -> bool:
+        """Return whether banks ask for the member's address, and its fields are not filled in."""
+        return (
+            is_in_sepa(self.iban) and postal_address(self.iban, self.member.postal, creditor_iban=creditor_iban) is None
+        )
 
     def has_lapsed(self, on: date, last_used: date | None, *, used: bool, known_at: datetime | None = None) -> bool:
         """Return whether it has lapsed by a day. ``last_used`` and ``used`` tell of the debits made in Govern.

@@ -10,9 +10,9 @@ from govern.extensions import db
 from govern.finance.direct_debits.actions.mandates import add_mandate, end_mandate, remove_unused_mandates
 from govern.finance.direct_debits.models import Mandate
 from govern.finance.direct_debits.queries.mandates import IS_USED, LAST_USED, is_in_force, is_possible
+from govern.finance.direct_debits.rules.countries import checked_debtor_bic, checked_debtor_iban
 from govern.finance.direct_debits.rules.mandates import MANDATE, Scheme, check_collected_before, check_mandate, is_spent
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger
-from govern.finance.invoices.rules.sender import checked_bic, checked_iban
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
 from govern.moving_in.models import TableImport
@@ -88,9 +88,9 @@ def _read_mandate(row: Row, member: Member, today: date) -> SignedMandate:
     with in_column("signed_on" if MANDATE.fullmatch(row["reference"]) else "reference"):
         check_mandate(row["reference"], row["signed_on"], today)
     with in_column("iban"):
-        iban = checked_iban(row["iban"])
+        iban = checked_debtor_iban(row["iban"])
     with in_column("bic"):
-        checked_bic(row["bic"])
+        checked_debtor_bic(row["bic"], iban)
     with in_column("one_off"):
         one_off = read_yes_or_no(row["one_off"])
     if row["collected_on"]:

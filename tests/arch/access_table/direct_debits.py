@@ -6,6 +6,7 @@ KEPT = (
     "new_mandate",
     "end_mandate",
     "last_collection",
+    "add_bic",
     "renew_reference",
     "new_batch",
     "batch_file",

@@ -25,6 +25,7 @@ from govern.finance.direct_debits.rules.batches import (
     check_state,
     hand_in_days,
 )
+from govern.finance.direct_debits.rules.countries import is_in_sepa, lacks_bic
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.dues.actions.accounts import lock_accounts, store_open_items
 from govern.finance.invoices.queries.papers import sender_on
@@ -71,6 +72,7 @@ def remake_batch(actor: Actor, batch: DebitBatch) -> DebitBatch | None:
         raise RuleBrokenError(
             _("The bank will no longer accept a file for this date. Withdraw the batch and prepare a new one.")
         )
+    _check_sender(sender_on(today), batch.version)
     announced = Counter[int]()
     for debit in list_debits(batch):
         announced[debit.mandate.member_id] += debit.amount_minor
@@ -95,7 +97,7 @@ def _make_batch(actor: Actor, items: list[Collectable], scheme: Scheme, collect_
     today = today_here()
     sender = sender_on(today)
     message = f"DD{today.year}-{draw_number('debit', today.year):04}"
-    collections = [_build_collection(item, message, position) for position, item in enumerate(items, 1)]
+    collections = [_build_collection(item, sender, message, position) for position, item in enumerate(items, 1)]
     content = write_pain(sender, collections, scheme=scheme, collect_on=collect_on, message=message, version=version)
     batch = DebitBatch(
         message=message,
@@ -124,6 +126,15 @@ def _check_sender(sender: Sender, version: str) -> None:
         raise RuleBrokenError(_("SEPA direct debits can only be collected in euros."))
     if not (sender.iban and sender.creditor_id):
         raise RuleBrokenError(_("Fill in the IBAN and creditor identifier under Billing first."))
+    if not is_in_sepa(sender.iban):
+        raise RuleBrokenError(_("The cluster's account is outside the SEPA area, so it cannot receive direct debits."))
+    if lacks_bic(sender.iban, sender.bic):
+        raise RuleBrokenError(
+            _(
+                "The cluster's account is outside the European Economic Area, so banks require its BIC. "
+                "Enter it under Billing."
+            )
+        )
     if version not in VERSIONS:
         raise InputError(_("There is no version %(version)s.", version=version))
     if version == VERSIONS[1] and not sender.bic:
@@ -132,7 +143,7 @@ def _check_sender(sender: Sender, version: str) -> None:
         )
 
 
-def _build_collection(item: Collectable, message: str, position: int) -> Collection:
+def _build_collection(item: Collectable, sender: Sender, message: str, position: int) -> Collection:
     mandate = item.mandate
     return Collection(
         name=mandate.holder,
@@ -144,7 +155,7 @@ def _build_collection(item: Collectable, message: str, position: int) -> Collect
         signed_on=mandate.signed_on,
         end_to_end=f"{message}-{position}",
         text=f"{reference_of(item.number)} {item.number}",
-        address=postal_address(mandate.iban, item.member.postal) or {},
+        address=postal_address(mandate.iban, item.member.postal, creditor_iban=sender.iban) or {},
     )
 
 

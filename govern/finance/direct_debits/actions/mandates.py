@@ -8,10 +8,10 @@ from sqlalchemy import exists, func, or_, select
 from govern.extensions import db
 from govern.finance.direct_debits.models import Debit, Mandate
 from govern.finance.direct_debits.queries.mandates import find_mandate, free_reference
+from govern.finance.direct_debits.rules.countries import checked_debtor_bic, checked_debtor_iban
 from govern.finance.direct_debits.rules.mandates import MANDATE, Scheme, check_collected_before, check_mandate
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules.claims import CHARGE, DUES, JOINING
-from govern.finance.invoices.rules.sender import checked_bic, checked_iban
 from govern.finance.ledger.models import Entry
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -50,14 +50,15 @@ def add_mandate(  # noqa: PLR0913 - the fields of a mandate
         check_collected_before(collected_before_on, signed_on, today, one_off=one_off)
     if db.session.scalar(select(Mandate.id).where(func.lower(Mandate.reference) == chosen.lower())) is not None:
         raise InputError(_("Mandate %(chosen)s already exists.", chosen=chosen))
+    account = checked_debtor_iban(iban)
     mandate = Mandate(
         member_id=member.id,
         reference=chosen,
         scheme=scheme,
         one_off=one_off,
         holder=holder.strip() or member.name,
-        iban=checked_iban(iban),
-        bic=checked_bic(bic),
+        iban=account,
+        bic=checked_debtor_bic(bic, account),
         signed_on=signed_on,
         recorded_at=clock.now(),
         collected_before_on=collected_before_on,
@@ -85,6 +86,16 @@ def note_last_collection(actor: Actor, mandate: Mandate, collected_on: date | No
     mandate.collected_before_noted_at = clock.now()
     db.session.flush()
     record(actor, "mandate.changed", "mandate", mandate.id, before=before, after={"collected_before_on": collected_on})
+
+
+def add_bic(actor: Actor, mandate: Mandate, bic: str) -> None:
+    """Give a mandate the BIC that banks require for its account, so that the member need not sign again."""
+    if mandate.ended_on is not None:
+        raise RuleBrokenError(_("This mandate has already been ended."))
+    before = {"bic": mandate.bic}
+    mandate.bic = checked_debtor_bic(bic, mandate.iban)
+    db.session.flush()
+    record(actor, "mandate.changed", "mandate", mandate.id, before=before, after={"bic": mandate.bic})
 
 
 def renew_reference(actor: Actor, mandate: Mandate) -> None:

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
+from functools import cache
 
 from sqlalchemy import ColumnElement, and_, exists, func, select
 from sqlalchemy.orm import contains_eager, joinedload
@@ -13,12 +14,16 @@ from govern.extensions import db
 from govern.finance.direct_debits.models import Debit, DebitBatch, Mandate
 from govern.finance.direct_debits.queries.mandates import IS_USED, LAST_USED, is_in_force
 from govern.finance.direct_debits.rules.batches import WITHDRAWN, BatchState
+from govern.finance.direct_debits.rules.countries import NEEDS_BIC, OUTSIDE_SEPA
 from govern.finance.direct_debits.rules.mandates import MANDATE, Scheme, sequence_of
 from govern.finance.direct_debits.rules.matching import CREDIT_DAYS
 from govern.finance.dues.models import OpenItem, Payment
 from govern.finance.dues.queries.accounts import list_open_items, open_on
+from govern.finance.dues.queries.tariffs import engine_of, find_running
 from govern.finance.dues.rules.account import NEVER, Span
-from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.models import Instalment, Invoice
+from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.invoices.rules.claims import DUES
 from govern.kernel import clock
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
@@ -36,6 +41,7 @@ class Collectable:
     amount_minor: int
     mandate: Mandate
     sequence: str
+    lacks_address: bool
 
     @property
     def member(self) -> Member:
@@ -44,12 +50,16 @@ class Collectable:
     @property
     def refused(self) -> str:
         """Return why banks would refuse the whole file because of this item, or "" if they take it."""
+        if self.mandate.is_outside_sepa:
+            return OUTSIDE_SEPA
+        if self.mandate.lacks_bic:
+            return NEEDS_BIC
         if not MANDATE.fullmatch(self.mandate.reference):
             return _("Banks do not accept the mandate reference %(text)s.", text=self.mandate.reference)
-        if self.mandate.lacks_address:
+        if self.lacks_address:
             return _(
-                "The member's account is outside the European Economic Area, so banks require the member's "
-                "street, town and country, each in its own field."
+                "The member's or the cluster's account is outside the European Economic Area, so banks require the "
+                "member's street, town and country, each in its own field."
             )
         return ""
 
@@ -106,7 +116,11 @@ def list_collectable(scheme: Scheme, collect_on: date, today: date) -> list[Coll
     )
     collectable: list[Collectable] = []
     mandates_in_list: set[int] = set()
+    after_leaving = _list_after_leaving(today)
+    creditor_iban = sender_on(today).iban
     for row in db.session.execute(statement):
+        if row.instalment_id in after_leaving:
+            continue
         mandate = row.Mandate
         # A one-off mandate covers one debit, so the oldest instalment in this list uses it up.
         used = row.used or mandate.id in mandates_in_list
@@ -122,9 +136,45 @@ def list_collectable(scheme: Scheme, collect_on: date, today: date) -> list[Coll
                 amount_minor=row.to_pay_minor,
                 mandate=mandate,
                 sequence=sequence_of(one_off=mandate.one_off),
+                lacks_address=mandate.lacks_address(creditor_iban),
             )
         )
     return collectable
+
+
+def _list_after_leaving(today: date) -> set[int]:
+    """Return the open instalments of dues for a time after their member has left. Their invoice awaits correction."""
+    statement = (
+        select(Instalment, Invoice.fiscal_year, Member.left_on)
+        .join_from(OpenItem, Instalment)
+        .join(Invoice, Invoice.id == Instalment.invoice_id)
+        .join(Member, Member.id == Invoice.member_id)
+        .where(open_on(today), Invoice.kind == DUES, Member.left_on.is_not(None))
+    )
+    is_by_periods = cache(_is_by_periods)
+    found = set()
+    for instalment, year, left_on in db.session.execute(statement).all():
+        first_day = instalment.period_start or date(year, 1, 1)
+        if instalment.period_start is None and instalment.plan == 1 and is_by_periods(year):
+            # It is older than stored periods, and falls due in its own.
+            first_day = instalment.due_on
+        if left_on is not None and first_day >= left_on:
+            found.add(instalment.id)
+    return found
+
+
+def _is_by_periods(year: int) -> bool:
+    tariff, text = find_running(year)
+    return tariff is not None and not engine_of(tariff, text).is_yearly
+
+
+def list_due_days(scheme: Scheme, today: date) -> set[date]:
+    """Return the due days of what members with a mandate of this scheme have to pay."""
+    with_mandate = select(Mandate.member_id).where(is_in_force(today), Mandate.scheme == scheme)
+    statement = select(OpenItem.due_on).where(
+        open_on(today), OpenItem.to_pay_minor > 0, OpenItem.member_id.in_(with_mandate)
+    )
+    return set(db.session.scalars(statement.distinct()))
 
 
 def for_one_file(due: Sequence[Collectable]) -> list[Collectable]:
@@ -182,12 +232,13 @@ def list_changed(batch: DebitBatch, today: date) -> list[str]:
     waiting_debits = select(Mandate.member_id, Debit.amount_minor).join(Debit).where(is_waiting())
     for member_id, minor in db.session.execute(waiting_debits):
         under_way[member_id] += minor
+    after_leaving = _list_after_leaving(today)
     names = []
     for debit in list_debits(batch):
         member_id = debit.mandate.member_id
         exceeds_instalment = debit.amount_minor > asked_of_instalment.get((member_id, debit.instalment_id), 0)
         exceeds_debt = under_way[member_id] > asked_of_member[member_id]
         mandate_ends = (debit.mandate.ended_on or NEVER) <= batch.collect_on
-        if exceeds_instalment or exceeds_debt or mandate_ends:
+        if exceeds_instalment or exceeds_debt or mandate_ends or debit.instalment_id in after_leaving:
             names.append(debit.mandate.member.name)
     return list(dict.fromkeys(names))

@@ -63,7 +63,7 @@ def find_collecting(members: Collection[int], on: date) -> dict[int, DirectDebit
     )
     found = {}
     for invoice_id, mandate, last_used, used in db.session.execute(statement):
-        if not mandate.has_lapsed(on, last_used, used=used):
+        if not (mandate.is_outside_sepa or mandate.has_lapsed(on, last_used, used=used)):
             found[invoice_id] = DirectDebit(mandate.reference, mandate.iban)
     return found
 

@@ -1,7 +1,6 @@
 """The pages of batches: preparing, sending, withdrawing and booking one."""
 
 from collections.abc import Callable
-from datetime import timedelta
 from typing import Any
 
 from flask import redirect, request, url_for
@@ -20,11 +19,12 @@ from govern.finance.direct_debits.queries.batches import (
     list_changed,
     list_collectable,
     list_debits,
+    list_due_days,
 )
 from govern.finance.direct_debits.queries.mandates import is_possible
 from govern.finance.direct_debits.queries.payment_method import find_failures
 from govern.finance.direct_debits.routes.blueprint import bp
-from govern.finance.direct_debits.rules.batches import NOTICE, hand_in_days
+from govern.finance.direct_debits.rules.batches import hand_in_days, propose_collection_day
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger
 from govern.services.cluster.queries import get_cluster, today_here, uses
@@ -88,7 +88,9 @@ def _form_from_address() -> BatchForm:
     """Return the form with the values in the address, and defaults for those that are missing."""
     form = BatchForm(formdata=request.args, meta={"csrf": False})
     form.scheme.data = form.scheme.data or Scheme.CORE.value
-    form.collect_on.data = form.collect_on.data or today_here() + NOTICE + timedelta(days=1)
+    if form.collect_on.data is None:
+        scheme = Scheme.B2B if form.scheme.data == Scheme.B2B else Scheme.CORE
+        form.collect_on.data = propose_collection_day(list_due_days(scheme, today_here()), today_here())
     form.version.data = form.version.data or form.version.default
     return form
 

@@ -6,12 +6,13 @@ from werkzeug.wrappers import Response
 
 from govern.finance.direct_debits.actions import mandates as mandates_actions
 from govern.finance.direct_debits.actions.mandates import add_mandate
-from govern.finance.direct_debits.forms import LastCollectionForm, MandateForm
+from govern.finance.direct_debits.forms import BicForm, LastCollectionForm, MandateForm
 from govern.finance.direct_debits.models import Mandate
 from govern.finance.direct_debits.queries.mandates import get_mandate, list_mandates
 from govern.finance.direct_debits.routes.blueprint import bp
 from govern.finance.direct_debits.rules.mandates import MANDATE, Scheme
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger
+from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.queries.payers import get_payer
 from govern.finance.ledger.forms.books import ReasonForm
 from govern.people.members.queries.register import get_card, list_names
@@ -36,7 +37,10 @@ from govern.web.pages import page
 def mandates() -> Response:
     rows = list_mandates(today_here())
     manages = may_manage_dues(actor())
-    return page("direct_debits/mandates.html", rows=rows, manages=manages, taken=MANDATE.fullmatch)
+    creditor_iban = sender_on(today_here()).iban
+    return page(
+        "direct_debits/mandates.html", rows=rows, manages=manages, taken=MANDATE.fullmatch, creditor_iban=creditor_iban
+    )
 
 
 @bp.route("/mandates/new", methods=["GET", "POST"])
@@ -89,6 +93,15 @@ def last_collection(mandate: Mandate) -> Response:
     if submitted(form, act, _("Saved.")):
         return redirect(url_for("direct_debits.mandates"), code=303)
     return page("direct_debits/last_collection.html", form=form, mandate=mandate)
+
+
+@bp.route("/mandates/<int:mandate_id>/bic", methods=["GET", "POST"])
+@allow(may_manage_dues, mandate=get_mandate)
+def add_bic(mandate: Mandate) -> Response:
+    form = editing(BicForm, obj=mandate)
+    if submitted(form, lambda: mandates_actions.add_bic(actor(), mandate, text_value(form.bic)), _("Saved.")):
+        return redirect(url_for("direct_debits.mandates"), code=303)
+    return page("direct_debits/bic.html", form=form, mandate=mandate)
 
 
 @bp.post("/mandates/<int:mandate_id>/reference")

@@ -13,6 +13,7 @@ from xml.etree import ElementTree as ET
 lazy from sepaxml import SepaDD
 lazy from text_unidecode import unidecode
 
+from govern.finance.direct_debits.rules.countries import is_in_eea
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.invoices.rules.sender import Sender
 from govern.kernel.countries import country_code
@@ -49,12 +50,6 @@ _SUBSTITUTES = str.maketrans(
     {"&": "+", "_": "-", ";": ",", '"': "'", "@": "(at)"} | dict.fromkeys("[{<", "(") | dict.fromkeys("]}>", ")")
 )
 _REFUSED = re.compile(r"[^a-zA-Z0-9/?:().,'+ -]+")
-_EEA = frozenset(
-    (
-        *("AT", "BE", "BG", "CY", "CZ", "DE", "DK", "EE", "ES", "FI", "FR", "GR", "HR", "HU", "IE"),
-        *("IS", "IT", "LI", "LT", "LU", "LV", "MT", "NL", "NO", "PL", "PT", "RO", "SE", "SI", "SK"),
-    )
-)
 
 
 def bank_letters(text: str) -> str:
@@ -62,12 +57,13 @@ def bank_letters(text: str) -> str:
     return " ".join(_REFUSED.sub(" ", unidecode(text).translate(_SUBSTITUTES)).split())
 
 
-def postal_address(iban: str, postal: PostalAddress) -> Address | None:
-    """Return the debtor's address for an account outside the EEA, and {} for one inside, which needs none.
+def postal_address(iban: str, postal: PostalAddress, *, creditor_iban: str) -> Address | None:
+    """Return the debtor's address if either account is outside the EEA, and otherwise {}, since none is needed.
 
     Return None while street, town or country is not in its own field: a wrong town would fit the schema unnoticed.
     """
-    if iban[:2] in _EEA:
+    # Without an account of the cluster no batch is made at all.
+    if is_in_eea(iban) and is_in_eea(creditor_iban or iban):
         return {}
     street = bank_letters(postal.street)
     town = bank_letters(postal.town)
@@ -81,6 +77,15 @@ def postal_address(iban: str, postal: PostalAddress) -> Address | None:
         # Street and number share one field, and banks take that only as a line: StrtNm is the name alone.
         "lines": wrap(street, LONGEST_NAME)[:MOST_LINES],
     }
+
+
+def _as_lines(address: Address) -> Address:
+    """Return an address as banks take it in pain.008.001.02: the country, a line for the street, one for the town."""
+    if not address:
+        return address
+    street = " ".join(address["lines"])[:LONGEST_NAME].rstrip()
+    town = f"{address['postcode']} {address['town']}".strip()
+    return {"country": address["country"], "lines": [street, town]}
 
 
 def write_pain(  # noqa: PLR0913 - what the file says
@@ -110,7 +115,7 @@ def write_pain(  # noqa: PLR0913 - what the file says
             "mandate_date": collection.signed_on,
             "description": bank_letters(collection.text)[:LONGEST_TEXT],
             "endtoend_id": collection.end_to_end,
-            "address": collection.address,
+            "address": _as_lines(collection.address) if version == VERSIONS[1] else collection.address,
         }
         if collection.bic:
             payment["BIC"] = collection.bic

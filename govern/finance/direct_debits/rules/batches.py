@@ -3,6 +3,7 @@
 Source: the SEPA rulebooks, by which the debtor is told 14 days before unless something else is agreed.
 """
 
+from collections.abc import Collection
 from datetime import date, timedelta
 from enum import StrEnum
 from typing import NamedTuple
@@ -36,6 +37,18 @@ def check_collection_day(collect_on: date, today: date) -> None:
                 first=today + NOTICE,
             )
         )
+
+
+def propose_collection_day(due_days: Collection[date], today: date) -> date:
+    """Return the next due day that leaves time for the notice; the earliest day if something would wait long for it."""
+    # A day to spare, for a form that is opened in the evening.
+    earliest = today + NOTICE + timedelta(days=1)
+    next_due_on = min((day for day in due_days if day >= today + NOTICE), default=None)
+    if next_due_on is None:
+        return earliest
+    if min(due_days) < next_due_on and next_due_on > earliest + NOTICE:
+        return earliest
+    return next_due_on
 
 
 class HandInDays(NamedTuple):

@@ -48,7 +48,17 @@ def test_only_the_letters_of_sepa_are_written(text, written):
 
 @pytest.mark.parametrize("country", ["DE", "PT", "IS", "LI", "NO"])
 def test_an_account_in_the_eea_needs_no_address(country):
-    assert postal_address(f"{country}001234", PostalAddress("Seeweg 1", "8001", "Zürich", "CH")) == {}
+    assert (
+        postal_address(
+            f"{country}001234", PostalAddress("Seeweg 1", "8001", "Zürich", "CH"), creditor_iban=CLUSTER.iban
+        )
+        == {}
+    )
+
+
+def test_a_cluster_with_an_account_outside_the_eea_gives_every_address():
+    postal = PostalAddress("Seeweg 1", "8001", "Zürich", "CH")
+    assert postal_address(CLUSTER.iban, postal, creditor_iban=SWISS) == DEBIT.address
 
 
 @pytest.mark.parametrize(
@@ -62,15 +72,15 @@ def test_an_account_in_the_eea_needs_no_address(country):
     ],
 )
 def test_outside_the_eea_town_and_country_must_be_known(postal):
-    assert postal_address(SWISS, postal) is None
+    assert postal_address(SWISS, postal, creditor_iban=CLUSTER.iban) is None
 
 
 def test_the_fields_of_an_address_are_written_as_banks_take_them():
     postal = PostalAddress("Seeweg 1", "8001", "Zürich", "Switzerland", typed="Elsewhere 2, 3000 Bern")
-    assert postal_address(SWISS, postal) == DEBIT.address
+    assert postal_address(SWISS, postal, creditor_iban=CLUSTER.iban) == DEBIT.address
     overlong = PostalAddress(f"{'s' * 69} 12", "1" * 17, "t" * 36, "CH")
     expected = {"postcode": "1" * 16, "town": "t" * 35, "country": "CH", "lines": ["s" * 69, "12"]}
-    assert postal_address(SWISS, overlong) == expected
+    assert postal_address(SWISS, overlong, creditor_iban=CLUSTER.iban) == expected
 
 
 def write(*debits, sender=CLUSTER, scheme=Scheme.CORE, version=VERSIONS[0]):
@@ -105,10 +115,6 @@ def test_the_file_says_who_collects_what_from_whom(version, bic):
         "MndtId": ["M1/2026"],
         "DtOfSgntr": ["2026-01-05"],
         "Dbtr/Nm": ["Clinica Norte"],
-        "Dbtr/PstlAdr/PstCd": ["8001"],
-        "Dbtr/PstlAdr/TwnNm": ["Zurich"],
-        "Dbtr/PstlAdr/Ctry": ["CH"],
-        "Dbtr/PstlAdr/AdrLine": ["Seeweg 1"],
         "DbtrAcct/Id/IBAN": [SWISS],
         f"DbtrAgt/FinInstnId/{bic}": [DEBIT.bic],
         "Ustrd": ["Dues (2026)"],
@@ -118,6 +124,18 @@ def test_the_file_says_who_collects_what_from_whom(version, bic):
     assert amount.tag == f"{{urn:iso:std:iso:20022:tech:xsd:{version}}}InstdAmt"
     assert amount.attrib == {"Ccy": "EUR"}
     assert file.startswith(b"<?xml version='1.0' encoding='UTF-8'?>")
+
+
+@pytest.mark.parametrize(
+    ("version", "expected"),
+    [
+        ("pain.008.001.08", [("PstCd", "8001"), ("TwnNm", "Zurich"), ("Ctry", "CH"), ("AdrLine", "Seeweg 1")]),
+        ("pain.008.001.02", [("Ctry", "CH"), ("AdrLine", "Seeweg 1"), ("AdrLine", "8001 Zurich")]),
+    ],
+)
+def test_each_version_has_the_address_in_the_fields_that_banks_allow(version, expected):
+    (address,) = find(write(DEBIT, version=version), "Dbtr/PstlAdr")
+    assert [(field.tag.partition("}")[2], field.text) for field in address] == expected
 
 
 @pytest.mark.parametrize(("scheme", "code"), [(Scheme.CORE, "CORE"), (Scheme.B2B, "B2B")])
