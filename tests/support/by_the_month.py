@@ -86,8 +86,8 @@ def change_category(member_id, code, valid_from=""):
 
 def correct_invoices(year=2027):
     db.session.rollback()
-    if list_differences(year):
-        submit(secretary(), f"/dues/years/{year}/differences", "differences", reason="Changed")
+    for difference in list_differences(year):
+        submit(secretary(), f"/dues/years/{year}/differences", "differences", reason="Changed", bill=difference.fingerprint)
 
 
 def charged(member_id):
