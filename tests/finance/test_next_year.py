@@ -263,13 +263,13 @@ def test_the_dues_that_a_leaver_no_longer_pays_are_not_hidden(keys):
     assert (coming.before_minor, coming.lost) == (sum(billed_before), [lost_minor])
 
 
-def test_a_member_that_merged_before_the_billing_is_named_with_the_reason(app, keys):
+def test_a_member_that_merged_before_the_billing_is_named_with_who_owes_its_invoice(app, keys):
     absorbed, successor = (db.session.get(Member, keys[name]) for name in ("good", "late"))
     with clock.frozen_at(JANUARY):
         merge_member(SYSTEM, absorbed, successor, on=date(2027, 1, 4), reason="One owner", document="Deed")
         said = text_in(browse(app, keys["staff"]).get("/dues/years/2027"), "not-billed")
     assert "Clinic 001" in said
-    assert "merged into Clinic 002 on Mon 4 Jan 2027" in said
+    assert "merger with Clinic 002 on Mon 4 Jan 2027. The successor will owe" in said
 
 
 def test_home_shows_an_earlier_year_until_it_is_paid(app, keys):
