@@ -2,6 +2,8 @@
 
 from datetime import date
 
+from sqlalchemy import select
+
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.mistakes import cancel_dues
@@ -13,7 +15,7 @@ from govern.overview.queries.mistakes import list_signs_of_life
 from govern.people.members.actions.mergers import merge_member
 from govern.people.members.actions.mistakes import mark_mistaken
 from govern.people.members.actions.status import move_member, withdraw_resignation
-from govern.people.members.models import Member
+from govern.people.members.models import Member, Succession
 from govern.people.members.rules.status import MemberStatus, check_real
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
@@ -50,6 +52,11 @@ def record_leaving(  # noqa: PLR0913 - the facts of a departure
 
     It replaces a resignation or a merger that was recorded for another day.
     """
+    successor_id = db.session.scalar(select(Succession.to_id).filter_by(from_id=member.id))
+    is_same_way = to is MemberStatus.RESIGNED and successor_id == (into.id if into else None)
+    if is_same_way and member.left_on == on:
+        # A second press must not tell everybody again.
+        raise RuleBrokenError(_("This leaving date has already been recorded."))
     withdraw_resignation(actor, member)
     # Read before the change, so that the log can name every seat, task and vote that the departure ends.
     holdings = list_holdings(member.id, today_here())

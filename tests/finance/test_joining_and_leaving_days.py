@@ -64,12 +64,20 @@ def test_the_leaving_day_is_corrected_on_the_page_that_recorded_it(categories, g
     assert get_member(1).left_on == right
     assert [is_on_roll(day) for day in (TODAY, date(2028, 6, 1))] == [right > TODAY, False]
     assert get_member(1).status is (MemberStatus.ACTIVE if right > TODAY else MemberStatus.RESIGNED)
+    assert dues.post_form("/members/1/leaving").status_code == 422
     assert len(mailbox.take("leaving")) == 1
     dues.correct_invoices()
     assert dues.prices(1) == [200] * (right.month - 1)
     taken_over = 200_00 * (right.month - 1) if way and right < TODAY else 0
     assert standing_of(2, TODAY).owed_minor == 960_00 + taken_over
     assert faults_of_check() == []
+
+
+def test_the_leaving_day_of_a_member_that_was_imported_as_a_former_one_can_be_corrected(categories):
+    member = get_member(1)
+    member.status, member.left_on = MemberStatus.RESIGNED, date(2025, 1, 1)
+    leave(date(2026, 7, 1))
+    assert [is_on_roll(date(2026, month, 1)) for month in (6, 7)] == [True, False]
 
 
 @pytest.mark.parametrize("status", [MemberStatus.RESIGNED, MemberStatus.SUSPENDED])
