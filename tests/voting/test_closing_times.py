@@ -13,6 +13,7 @@ from govern.voting.votes.queries.votes import get_vote
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.pages import notices
+from tests.support.reminders import remind_debtors
 
 pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
 FAR = "The vote would stay open for "
@@ -77,6 +78,7 @@ def test_a_time_that_clocks_skip_is_refused_and_one_they_show_twice_is_told(offi
 def test_the_check_says_who_has_no_vote_for_arrears_and_how_far_the_bank_is_read(lite_app, at_d):
     house = story.found(members=["M01", "M02"], weights=False)
     charge_costs(house.staff, house.members["M02"], amount_minor=225_00, text="Costs", issued_on=date(2026, 1, 10))
+    remind_debtors()
     vote = story.prepare(house, story.adopt(house, story.simple())).id
     staff = lite_app.test_client().as_user(house.staff_user.id, "staff")
     shown = [staff.post(f"/votes/{vote}/check", data={"closes_on": "2026-12-04"}).text]
