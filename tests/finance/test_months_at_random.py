@@ -37,12 +37,12 @@ NAMES = ("Aurora", "Borealis", "Cascadia", "Dolomite", "Estrela", "Fjordland", "
 WAYS = ("ticks", "file", "both", "late file")
 """How a month's money is entered. A month of ticks alone leaves a gap between the bank's files."""
 DEBTOR = 1
-"""It pays nothing for the first nine months, and is not reminded for the first five."""
+"""It pays nothing for the first eleven months, and is not reminded for the first five."""
 
 
 @dataclass
 class Row:
-    """A member's line of the table: by month what it was charged, and which months it has paid."""
+    """A line of the table: what a member was charged by month, which months it has paid, and which of those are entered."""
 
     id: int
     name: str
@@ -51,6 +51,7 @@ class Row:
     has_left: bool = False
     charged: dict = field(default_factory=dict)
     paid: set = field(default_factory=set)
+    entered: set = field(default_factory=set)
     reminded: dict = field(default_factory=dict)
 
     @property
@@ -116,7 +117,7 @@ class Life:
         """Return the transfers of this month as (row, year, months). Whoever pays, pays all that is due."""
         transfers = []
         for row in self.rows:
-            is_silent = number < 9 if row.id == DEBTOR else self.lot.random() < 0.15
+            is_silent = number < 11 if row.id == DEBTOR else self.lot.random() < 0.15
             if is_silent:
                 continue
             for year in sorted({unpaid.year for unpaid in row.unpaid}):
@@ -151,7 +152,8 @@ class Life:
             values = shown_values(page).to_dict(flat=False)
             for line in (row.line for row in list_open() if f"tick-{row.line.id}" in values):
                 values[f"tick-{line.id}"] = "same" if line.booked_on.replace(day=1) in self.ticked else "new"
-                values.setdefault("line", []).extend(html.fromstring(page.text).xpath(f"//tr[@id='line-{line.id}']//*[@name='line']/@value"))
+                box = html.fromstring(page.text).xpath(f"//tr[@id='line-{line.id}']//*[@name='line']/@value")
+                values["line"] = [*values.get("line", []), *box]
             client.post("/bank/queue", data=values)
             assert list_open() == []
 
@@ -168,7 +170,10 @@ class Life:
     def check_votes(self, today):
         standing = list_standing(today)
         for row in self.members:
-            long_overdue = [month for month in row.unpaid if today - month.replace(day=15) > timedelta(days=90)]
+            if not self.waiting_lines:
+                row.entered = set(row.paid)
+            owed = row.charged.keys() - row.entered
+            long_overdue = [month for month in owed if today - month.replace(day=15) > timedelta(days=90)]
             was_told = any(today - row.reminded.get(month, today) >= timedelta(days=14) for month in long_overdue)
             assert standing[row.id].good or was_told, (row.name, today)
             self.seen["suspended"] += not standing[row.id].good
@@ -204,7 +209,7 @@ class Life:
         if way != "late file":
             self.match_file()
             self.check_table(month, today)
-            if number >= 5 and self.lot.random() < 0.6:
+            if number >= 5:
                 self.remind(today)
         tell_changed_votes()
         self.check_votes(today)

@@ -87,7 +87,9 @@ def change_category(member_id, code, valid_from=""):
 def correct_invoices(year=2027):
     db.session.rollback()
     for difference in list_differences(year):
-        submit(secretary(), f"/dues/years/{year}/differences", "differences", reason="Changed", bill=difference.fingerprint)
+        submit(
+            secretary(), f"/dues/years/{year}/differences", "differences", reason="Changed", bill=difference.fingerprint
+        )
 
 
 def charged(member_id):
