@@ -37,12 +37,12 @@ NAMES = ("Aurora", "Borealis", "Cascadia", "Dolomite", "Estrela", "Fjordland", "
 WAYS = ("ticks", "file", "both", "late file")
 """How a month's money is entered. A month of ticks alone leaves a gap between the bank's files."""
 DEBTOR = 1
-"""It pays nothing for the first eleven months, and is not reminded for the first five."""
+"""It pays nothing for the first 14 months, and is not reminded for the first five."""
 
 
 @dataclass
 class Row:
-    """A line of the table: what a member was charged by month, which months it has paid, and which of those are entered."""
+    """What a member was charged by month, which months it has paid, and which of those are entered."""
 
     id: int
     name: str
@@ -67,9 +67,11 @@ class Row:
 
 class Life:
     def __init__(self, seed, go_to):
-        self.lot = random.Random(seed)
+        self.lot = random.Random(seed)  # noqa: S311 - no secret
         self.go_to = go_to
         self.mailbox = Mailbox()
+        self.events = ["band"] * 7 + ["category"] * 6 + ["joiner"] * 4 + ["leaver"] * 3 + ["nothing"] * 6
+        self.lot.shuffle(self.events)
         self.rows = []
         self.waiting_lines = []
         self.ticked = set()
@@ -93,8 +95,9 @@ class Life:
 
     def change_something(self, month):
         row = self.lot.choice(self.members[1:])
-        event = self.lot.choice(("band", "band", "category", "joiner", "leaver", "nothing"))
-        if event == "band" and row.category == "HOS":
+        event = self.events.pop()
+        if event == "band":
+            row = self.lot.choice([one for one in self.members if one.category == "HOS"])
             row.beds = 180 if row.beds < 150 else 120
             dues.change_figure(row.id, "beds", row.beds, month, month.year)
         elif event == "category":
@@ -102,7 +105,7 @@ class Life:
             dues.change_category(row.id, row.category, month)
             if row.category == "HOS":
                 dues.change_figure(row.id, "beds", row.beds, month, month.year)
-        elif event == "joiner" and len(self.rows) < len(NAMES):
+        elif event == "joiner":
             self.add(self.lot.choice(("HOS", "CLI")), joined_on=month)
             dues.bill(month.year)
         elif event == "leaver" and len(self.members) > 3:
@@ -117,7 +120,7 @@ class Life:
         """Return the transfers of this month as (row, year, months). Whoever pays, pays all that is due."""
         transfers = []
         for row in self.rows:
-            is_silent = number < 11 if row.id == DEBTOR else self.lot.random() < 0.15
+            is_silent = number < 14 if row.id == DEBTOR else self.lot.random() < 0.15
             if is_silent:
                 continue
             for year in sorted({unpaid.year for unpaid in row.unpaid}):
@@ -150,8 +153,11 @@ class Life:
             client = dues.secretary()
             page = client.get("/bank/queue")
             values = shown_values(page).to_dict(flat=False)
-            for line in (row.line for row in list_open() if f"tick-{row.line.id}" in values):
-                values[f"tick-{line.id}"] = "same" if line.booked_on.replace(day=1) in self.ticked else "new"
+            for row in list_open():
+                line = row.line
+                if f"tick-{line.id}" not in values:
+                    continue
+                values[f"tick-{line.id}"] = "same" if row.movement.booked_on.replace(day=1) in self.ticked else "new"
                 box = html.fromstring(page.text).xpath(f"//tr[@id='line-{line.id}']//*[@name='line']/@value")
                 values["line"] = [*values.get("line", []), *box]
             client.post("/bank/queue", data=values)
