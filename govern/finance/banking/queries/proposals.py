@@ -100,6 +100,7 @@ def _propose_members(rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed]
     proposals |= match_unconfirmed(
         rows, proposals, unconfirmed, {member.member_id: member for member in members}, debts
     )
+    received = Counter[int]()
     for row in rows:
         if row.line.id in proposals and proposals[row.line.id].parts:
             text = received_of(row).text
@@ -108,7 +109,13 @@ def _propose_members(rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed]
             proposal = with_opening_days(proposal, day, opening_days)
             proposal = with_purpose_in_doubt(proposal, sum(owed[member_id] for member_id, _minor in proposal.parts))
             proposal = with_paid_invoices(proposal, payable, debts[proposal.first_member_id])
-            short_minor = find_shortfall(debts[proposal.first_member_id], text, row.line.amount_minor, day)
+            own_debts = debts[proposal.first_member_id]
+            short_minor = find_shortfall(own_debts, text, row.line.amount_minor, day)
+            if not proposal.known:
+                received[proposal.first_member_id] += row.line.amount_minor
+                # In a file of several months, the member's earlier lines pay the earlier instalments.
+                if short_minor and not find_shortfall(own_debts, text, received[proposal.first_member_id], day):
+                    short_minor = 0
             debtor = debtors.get(proposal.first_member_id)
             if not (debtor and recovered_by(debtor, row.line.amount_minor, text)):
                 proposal = with_shortfall(proposal, short_minor, row.movement.currency)

@@ -3,7 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from sqlalchemy import Row, select
@@ -73,12 +73,14 @@ def _read_tick(day: date, rows: Rows) -> Tick:
     paid_until = max(day, *(row.due_on for row in paid))
     kinds = {row.kind for row in paid}
     to_come = [row.due_on for row in rows if row.stands and row.replaced_on is None and row.kind in kinds]
+    ends = [row.period_end for row in paid if row.period_end]
     return Tick(
         received_on=day,
         months=frozenset().union(*months) if all(months) else frozenset(),
         next_due_on=min((due_on for due_on in to_come if due_on > paid_until), default=None),
         numbers=frozenset(row.number for row in paid),
         years=frozenset(row.fiscal_year for row in paid),
+        next_begins_on=max(ends) + timedelta(days=1) if ends else None,
     )
 
 

@@ -20,6 +20,7 @@ class Tick:
 
     ``months``: 1 to 12, none for yearly dues. ``next_due_on``: of the first instalment after those that it paid.
     ``numbers`` and ``years`` are those of its invoices; none unless whoever recorded it chose an invoice.
+    ``next_begins_on``: the first day after the periods that it paid, where its instalments have any.
     """
 
     received_on: date
@@ -27,6 +28,7 @@ class Tick:
     next_due_on: date | None = None
     numbers: frozenset[str] = frozenset()
     years: frozenset[int] = frozenset()
+    next_begins_on: date | None = None
 
     def is_near(self, day: date) -> bool:
         return abs(day - self.received_on) <= A_FEW_DAYS
@@ -37,7 +39,9 @@ def judge_line(tick: Tick, day: date, named: Named, *, names_other_invoice: bool
     if names_other_invoice or _names_other_period(tick, named):
         return Answer.NEW
     if tick.is_near(day):
-        return Answer.SAME
+        # A tick at the end of April and a transfer on 3 May look alike, and May's money must not be lost.
+        may_be_next = tick.next_begins_on is not None and tick.received_on < tick.next_begins_on <= day
+        return None if may_be_next and not named.months else Answer.SAME
     if tick.next_due_on is not None and day >= tick.next_due_on:
         return Answer.NEW
     return None

@@ -8,6 +8,7 @@ from govern.finance.banking.rules.periods import read_periods
 from govern.finance.banking.rules.ticks import Answer, Tick, guess_months, judge_line
 
 MARCH = Tick(date(2027, 3, 10), frozenset({3}), next_due_on=date(2027, 4, 15), years=frozenset({2027}))
+APRIL = Tick(date(2027, 4, 28), frozenset({4}), next_due_on=date(2027, 5, 15), next_begins_on=date(2027, 5, 1))
 YEARLY = Tick(date(2027, 1, 10), years=frozenset({2026}))
 
 
@@ -24,6 +25,10 @@ YEARLY = Tick(date(2027, 1, 10), years=frozenset({2026}))
         (MARCH, "03-18", "March", None),
         (MARCH, "04-14", "", None),
         (MARCH, "04-15", "", Answer.NEW),
+        (APRIL, "04-30", "", Answer.SAME),
+        (APRIL, "05-01", "", None),
+        (APRIL, "05-03", "April", Answer.SAME),
+        (APRIL, "05-03", "Dues May", Answer.NEW),
         (YEARLY, "01-12", "Dues 2026", Answer.SAME),
         (YEARLY, "01-12", "January 2027", Answer.SAME),
         (YEARLY, "01-12", "Dues 2027", Answer.NEW),
