@@ -200,7 +200,9 @@ def test_texts_per_language_with_known_placeholders_only(late):
     set_override(SYSTEM, late, extra_days=0, language="pt", no_fee=False)
     send()
     notice = db.session.scalars(select(DunningNotice)).one()
-    assert (notice.subject, notice.body) == ("Atraso", "Ola Clinic 001: 1\xa0560,00\xa0€\n")
+    own_words, deadline, *_rest = notice.body.split("\n\n")
+    assert (notice.subject, own_words) == ("Atraso", "Ola Clinic 001: 1\xa0560,00\xa0€")
+    assert deadline.startswith("Depois de 3 dez. 2026")
 
 
 def test_a_language_is_known_by_any_way_to_write_it(late):

@@ -51,7 +51,7 @@ def test_a_quarter_is_named_by_its_months(app, go_to):
     assert "April \N{EN DASH} June 2027 Thu 15 Apr 2027" in text_in(dues.secretary().get("/dues/invoices/1"), "parts")
 
 
-def test_a_reminder_and_the_standing_name_the_month(app, go_to):
+def test_a_reminder_names_the_month_and_the_last_day_of_the_vote(app, go_to):
     bill_a_clinic(go_to, date(2026, 12, 15))
     pay(160)
     go_to(date(2027, 4, 10))
@@ -59,7 +59,10 @@ def test_a_reminder_and_the_standing_name_the_month(app, go_to):
     mailbox = Mailbox()
     dues.post_form("/reminders/")
     work()
-    assert any("Dues for March 2027" in item for item in mailbox.take()[-1].items)
+    reminder = mailbox.one("dunning")
+    assert any("Dues for March 2027" in item for item in reminder.items)
+    # The first reminder is enough for the vote to be lost, 90 days after 15 March.
+    reminder.says("After Sun 13 Jun 2027, you will not be able to vote")
 
 
 def test_a_receipt_names_the_months_that_its_payment_paid(app, go_to):

@@ -8,7 +8,7 @@ from govern.finance.dues.queries.asking import ask_account, ask_invoice
 from govern.finance.dues.rules.standing import DAYS_TO_ANSWER, Standing, last_voting_day
 from govern.finance.dunning.queries import find_oldest_late, find_text
 from govern.finance.dunning.rules.schedule import Case, LateInstalment
-from govern.finance.dunning.rules.texts import SUSPENDED, default_text, text_of, without_account
+from govern.finance.dunning.rules.texts import SUSPENDED, WARNING, default_text, text_of, without_account
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules.references import reference_of
@@ -45,13 +45,17 @@ class ReminderText:
             subject, body = default_text(level, is_suspended=is_suspended, may_vote=may_vote)
         self.has_account = bool(sender_on(on).pay_to)
         # A letter can be posted days after it was written, and the member's time to answer begins only then.
-        self.day_may_move = standing.is_untold and "{suspended_on}" in f"{subject} {body}"
+        self.day_may_move = may_vote and standing.is_untold
         self.subject = text_of(str(subject), self.values)
         self.paragraphs = str(body).split("\n\n")
         if is_suspended and self.is_ours:  # after greeting, request and items
             self.paragraphs.insert(3, str(SUSPENDED))
         elif is_suspended and "{suspended_on}" in f"{subject} {body}":  # the cluster's words warn of a past day
             self.paragraphs = [*str(body).rstrip().split("\n\n"), str(SUSPENDED)]
+        elif self.day_may_move and "{suspended_on}" not in f"{subject} {body}":
+            # This reminder is enough for the vote to be lost, and no other may follow. So it says when.
+            self.paragraphs = str(body).rstrip().split("\n\n")
+            self.paragraphs.insert(3 if self.is_ours else len(self.paragraphs), str(WARNING))
         payment = ask_invoice(fee, on).payment if fee else None
         if payment is not None:
             sentence = _(

@@ -120,6 +120,7 @@ def test_a_successor_loses_its_vote_only_after_a_reminder_of_its_own(go_to):
     remind_debtors(date(2026, 7, 1))
     go_to(date(2026, 7, 15))
     assert [mail.subject for mail in daily()] == [SUSPENDED]
+    go_to(date(2026, 7, 16))
     aurora.pays(1000_00)
     [mail] = daily()
     assert mail.subject == BACK

@@ -39,6 +39,7 @@ TEXTS = (
     ),
 )
 """Subject and text of each level where the cluster has written none of its own."""
+WARNING = _("After {suspended_on}, you will not be able to vote until you have paid or agreed a payment plan.")
 SUSPENDED = _("Your voting rights are suspended until you pay or agree a payment plan.")
 TEXTS_WHEN_SUSPENDED = (
     (
