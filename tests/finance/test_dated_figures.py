@@ -6,9 +6,14 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.banking.actions.accounts import add_account
+from govern.finance.banking.queries.lines import list_open
+from govern.finance.banking.queries.proposals import propose_bookings
+from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.models import UnitDeclaration
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.differences import list_differences
+from govern.finance.invoices.queries.invoices import find_live_invoice
 from govern.kernel.actor import SYSTEM
 from govern.people.accounts.queries.people import list_representatives
 from govern.people.members.actions.import_undo import undo_import
@@ -17,8 +22,9 @@ from govern.people.members.actions.recategorising import apply_due_categories
 from govern.people.members.queries.register import get_member
 from govern.voting.bylaws.queries.roll import members_on
 from tests.support import by_the_month as dues
+from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.bookings import save, shown_values
-from tests.support.pages import figures_in, leads_to, refusal, text_in
+from tests.support.pages import figures_in, leads_to, refusal, text_in, to_do
 from tests.support.payers import without_printing
 
 pytestmark = pytest.mark.ci
@@ -108,6 +114,11 @@ def test_a_clinic_becomes_a_hospital_on_a_day_to_come(billed, go_to):
     assert "date" in refusal(dues.change_category(CLINIC, "HOS"))
     answer = dues.change_category(CLINIC, "HOS", OCTOBER)
     assert answer.status_code == 303
+    assert "From Fri 1 Oct 2027: Hospitals" in text_in(dues.secretary().get(f"/members/{CLINIC}"), "facts")
+    # Home keeps asking until the beds are known.
+    differences = "/dues/years/2027/differences"
+    assert differences in to_do(dues.secretary().get("/"))
+    assert leads_to(dues.secretary().get(differences), f"/dues/figures?year=2027&member={CLINIC}", "lacking")
     dues.change_figure(CLINIC, "beds", 60)
     # Saving another field keeps the change.
     dues.post_form(f"/members/{CLINIC}/edit", town="Faro")
@@ -153,6 +164,19 @@ def test_an_imported_list_charges_nothing_back_and_can_be_undone(billed):
     assert [one.corrected_minor for one in list_differences(2027)] == [3300_00, 1680_00]
     undo_import(SYSTEM, run)
     assert list_differences(2027) == []
+
+
+def test_two_months_at_different_prices_in_one_bank_file_are_not_taken_for_a_short_payment(billed, go_to):
+    dues.change_category(CLINIC, "HOS", JULY)
+    dues.change_figure(CLINIC, "beds", 60)
+    dues.correct_invoices()
+    record_payment(SYSTEM, get_member(CLINIC), received_on=date(2027, 5, 15), amount_minor=400_00)
+    go_to(date(2027, 7, 20))
+    add_account(SYSTEM, name="Main account", number=IBAN, currency="EUR")
+    number = find_live_invoice(CLINIC, 2027).number
+    paid = {"2027-06-15": "80.00", "2027-07-15": "200.00"}
+    bring_in(camt(*(transaction(amount, number, name="Borealis", day=day) for day, amount in paid.items())))
+    assert [proposal.short_minor for proposal in propose_bookings(list_open()).values()] == [0, 0]
 
 
 def test_a_yearly_scale_asks_for_no_day(app, go_to):

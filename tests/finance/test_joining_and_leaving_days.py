@@ -17,7 +17,7 @@ from tests.support import factories
 from tests.support.bills import send_bills
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import faults_of_check
-from tests.support.pages import leads_to, text_in, to_do
+from tests.support.pages import leads_to, refusal, text_in, to_do
 from tests.support.payers import without_printing
 
 pytestmark = pytest.mark.ci
@@ -88,6 +88,24 @@ def test_a_resignation_that_was_undone_is_in_the_way_of_nothing(categories, go_t
     dues.post_form("/members/1/status", status="active", reason="Wrong year")
     assert dues.post_form("/members/1/status", status=status.value, on=JULY, reason="Letter").status_code == 303
     assert [list_statuses([1], day)[1] for day in (JULY, next_year)] == [status, status]
+
+
+def test_the_successor_is_not_asked_for_the_months_after_a_merger(categories, go_to):
+    dues.bill()
+    go_to(TODAY)
+    record_payment(SYSTEM, get_member(1), received_on=TODAY, amount_minor=1200_00)
+    mailbox = Mailbox()
+    mailbox.take()
+    leave(JULY, how="merged", into=2)
+    mail = mailbox.one("account-notice")
+    mail.says("Aurora merges into your organisation")
+    mail.never_says("EUR")
+
+
+def test_a_resignation_cannot_take_effect_before_its_notice(categories, go_to):
+    go_to(TODAY)
+    answer = dues.post_form("/members/1/leaving", on=date(2027, 1, 1), notice_on=TODAY, reason="Letter")
+    assert "cannot take effect before Thu 10 Jun 2027" in refusal(answer)
 
 
 def test_the_successor_owes_the_months_of_a_member_that_merged_before_the_year_was_billed(categories, go_to):

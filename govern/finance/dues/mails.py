@@ -27,6 +27,9 @@ from govern.services.documents.queries.issued import get_issued
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Outcome, Part, Quote, Words
 
+WITHOUT_FIGURES = "unsettled:"
+"""With what the cause of a notice begins whose account is about to be corrected, so that it asks for no money."""
+
 
 def invoice_words(
     invoice: Invoice, billed: str, asked: PaymentRequest, *, replaced: Replaced | None = None, correction: str = ""
@@ -185,6 +188,8 @@ def receipt_words(payment: Payment) -> Words:
 
 def notice_words(notice: AccountNotice, today: date) -> Words:
     """Write a notice: what happened, what it means for the vote, and what the account asks for now."""
+    if (notice.cause or "").startswith(WITHOUT_FIGURES):
+        return {"subject": notice.subject, "text": [notice.text], "button": dues_button(notice.member_id)}
     day = max(today, notice.on)
     standing = standing_of(notice.member_id, day)
     text: list[Part] = [notice.text]

@@ -8,11 +8,19 @@ from typing import Any
 from sqlalchemy import delete, insert, select, text
 
 from govern.extensions import db
-from govern.finance.dues.actions.notices import has_vote, held_notices, merger_recorded, merger_taken_back, tell_member
+from govern.finance.dues.actions.notices import (
+    has_vote,
+    held_notices,
+    merger_awaits_correction,
+    merger_recorded,
+    merger_taken_back,
+    tell_member,
+)
 from govern.finance.dues.actions.sending import send_invoices, send_note
 from govern.finance.dues.models import AccountMovement, Credit, NamedInvoice, OpenItem, Relief
 from govern.finance.dues.queries.accounts import list_mergers, load_facts, reckon_rows, standing_of
 from govern.finance.dues.queries.asking import payer_of
+from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.queries.invoices import list_reclaims, sum_movements
 from govern.finance.dues.queries.statements import list_lines
 from govern.finance.dues.rules.account import NEVER, Facts, MovementKind, Span, can_do_without, reckon
@@ -341,8 +349,17 @@ def follow_merger(actor: Actor, member_id: int, successor_id: int, on: date) -> 
         tell_member(merger_taken_back(member, payer_id, on), had_vote=before.good)
         # While it counted as merged the member owed nothing, so dues did not suspend its vote.
         tell_member(merger_taken_back(member, member_id, on), had_vote=True)
+    elif _is_overcharged(member_id, on.year):
+        tell_member(merger_awaits_correction(member, payer_id, on), had_vote=before.good)
     else:
         tell_member(merger_recorded(member, payer_id, on, gained_minor), had_vote=before.good)
+
+
+def _is_overcharged(member_id: int, year: int) -> bool:
+    """Return whether an invoice of this year or the next asks the member for more than the tariff does now."""
+    differences = [*list_differences(year), *list_differences(year + 1)]
+    own = [difference for difference in differences if difference.invoice.member_id == member_id]
+    return any(difference.corrected_minor < difference.billed_minor for difference in own)
 
 
 def book_mergers(_arguments: object = None) -> None:

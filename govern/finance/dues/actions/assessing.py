@@ -9,7 +9,7 @@ from govern.extensions import db
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.models import Assessment, AssessmentVotes, Tariff, YearToCorrect
 from govern.finance.dues.queries.calculating import calculate, recalculate
-from govern.finance.dues.queries.differences import list_differences
+from govern.finance.dues.queries.differences import list_differences, list_lacking
 from govern.finance.dues.queries.joiners import list_billable
 from govern.finance.dues.queries.tariffs import (
     engine_of,
@@ -171,10 +171,10 @@ def _add_assessment(actor: Actor, tariff: Tariff, dues: Assessed, year: int) -> 
 
 
 def note_differences(year: int) -> None:
-    """Put the year on Home for as long as any of its invoices differs from the tariff."""
+    """Put the year on Home for as long as any of its invoices differs from the tariff, or lacks a figure."""
     lock_accounts()
     db.session.execute(delete(YearToCorrect).filter_by(year=year))
-    if list_differences(year):
+    if list_differences(year) or list_lacking(year):
         db.session.execute(insert(YearToCorrect).values(year=year))
 
 

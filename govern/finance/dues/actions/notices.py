@@ -8,12 +8,13 @@ from collections.abc import Collection, Iterable, Sequence
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from datetime import date
+from secrets import token_hex
 
 from sqlalchemy import and_, delete, select
 
 from govern.extensions import db
 from govern.finance.dues import signals
-from govern.finance.dues.mails import invited_words, notice_words
+from govern.finance.dues.mails import WITHOUT_FIGURES, invited_words, notice_words
 from govern.finance.dues.models import AccountMovement, AccountNotice, Payment, ToldVote
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.asking import payer_of
@@ -343,6 +344,18 @@ def merger_recorded(member: Member, successor_id: int, on: date, minor: int) -> 
         )
     # Without a cause it is told each time: a merger can be taken back and recorded again.
     return Change(cause="", member_id=successor_id, on=on, subject=subject, text=text)
+
+
+def merger_awaits_correction(member: Member, successor_id: int, on: date) -> Change:
+    """Say that the successor takes over the balance of ``member``, whose invoice still covers the time after that."""
+    subject = _("%(member)s is merging into your organisation", member=member.name)
+    text = _(
+        "%(member)s merges into your organisation on %(day)s. The secretariat is checking its invoice for the time "
+        "after that date. Any debt or credit that is left will transfer to you.",
+        member=member.name,
+        day=on,
+    )
+    return Change(f"{WITHOUT_FIGURES}{token_hex(8)}", successor_id, on, subject, text)
 
 
 def merger_taken_back(member: Member, reader_id: int, on: date) -> Change:

@@ -9,12 +9,27 @@ from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.finance.dues.models import AccountMovement, Assessment, KeptInvoice
-from govern.finance.dues.queries.calculating import NO_MEMBER, Calculation, due_day_of, is_closed_year, recalculate
-from govern.finance.dues.queries.tariffs import engine_of, find_running, list_assessments
+from govern.finance.dues.queries.calculating import (
+    NO_MEMBER,
+    Calculation,
+    due_day_of,
+    is_closed_year,
+    list_assessed,
+    recalculate,
+)
+from govern.finance.dues.queries.grid import Cell, list_missing
+from govern.finance.dues.queries.tariffs import (
+    engine_of,
+    find_running,
+    is_by_periods,
+    list_assessments,
+    reliefs_of_year,
+    tariff_of_year,
+)
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.assessment import Computation
 from govern.finance.invoices.models import Instalment, Invoice, Replacement
-from govern.finance.invoices.queries.invoices import never_cancelled
+from govern.finance.invoices.queries.invoices import list_billed, never_cancelled
 from govern.finance.invoices.rules.claims import DUES, JOINING
 from govern.kernel.errors import InputError
 from govern.people.members.models import Member
@@ -96,6 +111,15 @@ def list_differences(year: int, assessments: Sequence[Assessment] | None = None)
     calculation = recalculate(engine_of(tariff, text), assessments, year)
     compared = compare_invoices(calculation, due_day_of(tariff, calculation.document, year), _is_newest())
     return [difference for difference in compared if difference.is_open(is_tariff_corrected=tariff.version > 1)]
+
+
+def list_lacking(year: int) -> list[Cell]:
+    """Return the figures that invoiced members lack for their periods, as after a change of category."""
+    if not is_by_periods(year) or is_closed_year(year):
+        return []
+    billed = list_billed(year)
+    payers = list_assessed([stored for stored in list_assessments(year) if stored.member_id in billed], year)
+    return list_missing(engine_of(tariff_of_year(year)), payers, year, reliefs_of_year(year))
 
 
 def _is_newest() -> ColumnElement[bool]:

@@ -1,7 +1,7 @@
 """The figures that dues rest on, whether they were declared or came into the register in another way."""
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
@@ -83,7 +83,8 @@ def list_in_force(actor: Actor, member: Member) -> list[Registered]:
     for row in list_figures(actor, None, member.code):
         if row.state is DeclarationState.APPROVED:
             value = row.value if row.lasts else with_separators(row.value)
-            figures.append(Registered(member, row.year, label_of_row(row), value, row.evidence, row.declared_on))
+            figure = Registered(member, row.year, label_of_row(row), value, row.evidence, row.declared_on)
+            figures.append(replace(figure, valid_from=row.valid_from))
     return sorted(figures, key=lambda figure: (-figure.year, figure.label))
 
 

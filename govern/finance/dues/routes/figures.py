@@ -13,9 +13,10 @@ from govern.finance.dues.forms.declarations import EvidenceForm
 from govern.finance.dues.forms.figures import CELLS_SHOWN, Grid
 from govern.finance.dues.models import TariffDraft, YearToCorrect
 from govern.finance.dues.queries.declarations import get_draft
-from govern.finance.dues.queries.grid import list_cells, list_missing
+from govern.finance.dues.queries.differences import list_lacking
+from govern.finance.dues.queries.grid import list_cells
 from govern.finance.dues.queries.payers import find_payer, list_assessable
-from govern.finance.dues.queries.tariffs import engine_of, find_assessment, find_running, is_by_periods, reliefs_of_year
+from govern.finance.dues.queries.tariffs import is_by_periods
 from govern.finance.dues.queries.years import try_draft
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.rules.access import may_manage_dues
@@ -61,10 +62,7 @@ def warn_of_differences(year: int) -> None:
 def warn_of_new_category(member_id: int, on: date) -> None:
     """Lead from a change of category to the figures that it needs, or else to the invoices that it changes."""
     for year in range(on.year, today_here().year + 2):
-        tariff, text = find_running(year)
-        if tariff is None or find_assessment(member_id, year) is None:
-            continue
-        if list_missing(engine_of(tariff, text), [find_payer(member_id, year)], year, reliefs_of_year(year)):
+        if any(cell.payer.member_id == member_id for cell in list_lacking(year)):
             flash_message(
                 _("The new category uses a different billing unit."),
                 kind="warn",

@@ -10,7 +10,7 @@ from govern.finance.dues.actions.replacing import MOST_AT_ONCE, correct_invoice,
 from govern.finance.dues.forms.invoices import ReasonForm, ReplacementForm
 from govern.finance.dues.models import YearToCorrect
 from govern.finance.dues.queries.asking import payer_of
-from govern.finance.dues.queries.differences import list_differences
+from govern.finance.dues.queries.differences import list_differences, list_lacking
 from govern.finance.dues.queries.discounts import find_earned_offer
 from govern.finance.dues.queries.replacements import Basis, Replacements, check_correctable, plan_replacements, sum_open
 from govern.finance.dues.queries.tariffs import engine_of, is_by_periods, tariff_of_year
@@ -133,6 +133,7 @@ def differences(year: int) -> Response:
         year=year,
         rows=found[:MOST_AT_ONCE],
         total=len(found),
+        lacking=list_lacking(year),
         ticked=ticked,
         shares_total=shares_total,
         increase_due_on=earliest_due_day(today_here()) if is_by_periods(year) else time_to_pay(today_here()),

@@ -23,7 +23,7 @@ def check_order(on: date, recorded_days: Sequence[date]) -> None:
 
 def check_notice(notice_on: date | None, on: date, months: int) -> None:
     """Refuse a resignation that takes effect less than ``months`` after its notice. 0 months need no notice."""
-    if not months:
+    if notice_on is None and not months:
         return
     if notice_on is None:
         raise RuleBrokenError(
