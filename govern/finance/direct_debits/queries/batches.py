@@ -19,7 +19,7 @@ from govern.finance.direct_debits.rules.mandates import MANDATE, Scheme, sequenc
 from govern.finance.direct_debits.rules.matching import CREDIT_DAYS
 from govern.finance.dues.models import OpenItem, Payment
 from govern.finance.dues.queries.accounts import list_open_items, open_on
-from govern.finance.dues.queries.tariffs import engine_of, find_running
+from govern.finance.dues.queries.tariffs import is_by_periods
 from govern.finance.dues.rules.account import NEVER, Span
 from govern.finance.invoices.models import Instalment, Invoice
 from govern.finance.invoices.queries.papers import sender_on
@@ -151,21 +151,16 @@ def _list_after_leaving(today: date) -> set[int]:
         .join(Member, Member.id == Invoice.member_id)
         .where(open_on(today), Invoice.kind == DUES, Member.left_on.is_not(None))
     )
-    is_by_periods = cache(_is_by_periods)
+    has_periods = cache(is_by_periods)
     found = set()
     for instalment, year, left_on in db.session.execute(statement).all():
         first_day = instalment.period_start or date(year, 1, 1)
-        if instalment.period_start is None and instalment.plan == 1 and is_by_periods(year):
+        if instalment.period_start is None and instalment.plan == 1 and has_periods(year):
             # It is older than stored periods, and falls due in its own.
             first_day = instalment.due_on
         if left_on is not None and first_day >= left_on:
             found.add(instalment.id)
     return found
-
-
-def _is_by_periods(year: int) -> bool:
-    tariff, text = find_running(year)
-    return tariff is not None and not engine_of(tariff, text).is_yearly
 
 
 def list_due_days(scheme: Scheme, today: date) -> set[date]:

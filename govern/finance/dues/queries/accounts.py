@@ -133,20 +133,8 @@ def _list_dues(statement: Select[*tuple[Any, ...]]) -> dict[int, list[Due]]:
     """Return by member its open instalments, oldest first, each with the name by which a sentence calls it."""
     dues: dict[int, list[Due]] = defaultdict(list)
     rows: Sequence[Any] = db.session.execute(statement).all()
-    for (
-        key,
-        kind,
-        year,
-        position,
-        amount_minor,
-        start,
-        end,
-        part_count,
-        number,
-        *item_values,
-        mailed_at,
-        posted_on,
-    ) in rows:
+    for key, kind, year, position, amount_minor, start, end, part_count, number, *rest in rows:
+        *item_values, mailed_at, posted_on = rest
         if period := period_between(start, end):
             label: str = _("%(period)s instalment", period=period)
         else:
