@@ -24,6 +24,7 @@ from govern.finance.ledger.queries.chart import get_account, list_money_accounts
 from govern.finance.ledger.rules.chart import BANK, CASH_IN_HAND, AccountKind
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
+from govern.people.members.actions.register import change_member
 from tests.support import factories
 from tests.support.banking import SAVINGS, add_savings, billed, bring_statement, march
 from tests.support.dues import SENDER, TODAY, browse
@@ -95,7 +96,9 @@ def test_past_payments_leave_the_account_that_they_went_into(member):
 
 def test_a_batch_of_debits_goes_to_the_account_that_its_file_names(member, go_to):
     add_savings()
+    # That account is outside the European Economic Area, so banks want the member's address.
     set_billing(SYSTEM, replace(SENDER, iban=SAVINGS), from_day=TODAY)
+    change_member(SYSTEM, member, street="Rua do Mar 7", town="Faro", country="PT")
     add_mandate(SYSTEM, member, scheme=Scheme.CORE, iban=SENDER.iban, holder="", signed_on=TODAY)
     day = TODAY + timedelta(days=20)
     batch = prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=day)

@@ -34,6 +34,7 @@ from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, found, plan
 from tests.support.moving_in import stored
 from tests.support.pages import has, leads_to, text_in
+from tests.support.reminders import remind_debtors
 from tests.support.seats import press
 from tests.support.votes import simple
 
@@ -101,6 +102,7 @@ def test_the_notice_offers_a_suspended_member_no_proxy(hall):
     db.session.get_one(Member, hall.house.members["M04"]).status = MemberStatus.SUSPENDED
     debt = OpenItem(1, hall.house.members["M06"], date(2025, 6, 30), 900_00, "")
     book_open_items(hall.house["staff"], [debt], on=date(2026, 1, 1))
+    remind_debtors(date(2026, 2, 1))
     box = Mailbox()
     hall.call()
     with clock.frozen_at(START - timedelta(days=9)):
