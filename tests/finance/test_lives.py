@@ -660,6 +660,11 @@ def compare_mails(life):
     paid_references = {in_fours(reference_of(number)) for number in life.paid_by_name}
     for mail in notices:
         assert mail.facts.get("Reference") not in paid_references
+        if "is merging into" in mail.subject:
+            # The invoice of the member that merges awaits correction, so no figure would be true.
+            assert any(list_differences(year) for year in (2026, 2027, 2028))
+            mail.never_says("EUR")
+            continue
         balance = life.model.balance(members[mail.to], life.told_of)
         if balance > 0:
             mail.says(f"You owe {euros(balance)} in total.")

@@ -8,7 +8,7 @@
   const DRAFT = "draft:";
   const SENT = "sent:";
 
-  // ---- the live region reads out what a swap changed
+  // the live region reads out what a swap changed
   const announce = (text) => {
     const live = find("#live");
     if (!live || !text) return;
@@ -16,19 +16,19 @@
     setTimeout(() => { live.textContent = text.trim(); }, 60);
   };
 
-  // ---- a large block is open on wide screens, and stays as one has left it
+  // a large block is open on wide screens, and stays as one has left it
   const folds = new Map();
   document.addEventListener("click", (event) => {
     const fold = event.target.closest("details[data-fold] > summary")?.parentElement;
     if (fold) folds.set(fold.id, !fold.open);
   });
-  // ---- a list that others change stays scrolled to where one has left it
+  // a list that others change stays scrolled to where one has left it
   const scrolled = new Map();
   document.addEventListener("scroll", ({ target }) => {
     if (target.matches?.("[data-scroll]")) scrolled.set(target.id, target.scrollTop);
   }, true);
 
-  // ---- things that need a script appear only when there is one
+  // what needs a script appears only with one
   const prepare = (root) => {
     all("details[data-fold]", root).forEach((node) => { node.open = folds.get(node.id) ?? matchMedia("(min-width: 76rem)").matches; });
     all("[data-scroll]", root).forEach((node) => { node.scrollTop = scrolled.get(node.id) ?? 0; });
@@ -37,7 +37,7 @@
     all("form").forEach(countSelected);
   };
 
-  // ---- errors: a refused page goes to its summary, a refused block to its first field, a summary's link to the field
+  // a refused page goes to its summary, a refused block to its first field
   const showErrors = (root) => {
     const field = find('[aria-invalid="true"]', root);
     if (!field) return false;
@@ -59,7 +59,7 @@
     goTo(control);
   };
 
-  // ---- typed text survives leaving the page: kept in this tab until the form has been taken
+  // typed text survives leaving the page: kept in this tab until the form has been taken
   const key = (form) => location.pathname + "#" + (form.id || "form");
   const texts = (form) => all("textarea[name], input[type='text'][name], input:not([type])[name]", form);
   const marks = (form) => all("input[type='hidden'][name$='-seen']", form); // tell which text one went on from
@@ -119,7 +119,7 @@
   const forgetTaken = (form) => [DRAFT, SENT].forEach((kind) => store?.removeItem(kind + key(form)));
   const forgetAll = () => [DRAFT, SENT].flatMap(stored).forEach((name) => store.removeItem(name));
 
-  // ---- selecting rows
+  // selecting rows
   const selectAll = (form, wanted) => {
     all(".sel input[type='checkbox']", form).forEach((box) => { box.checked = wanted && !box.matches("[data-apart]"); });
   };
@@ -161,7 +161,7 @@
     if (event.target.closest("[data-forget]")) forgetAll();
   });
 
-  // ---- a file that is too large is named before it is sent
+  // a file that is too large is named before it is sent
   const nameLarge = (node) => {
     const note = find("[data-too-large]", node.form);
     const large = [...node.files].filter((file) => file.size > Number(node.dataset.largest));
@@ -169,15 +169,11 @@
     note.lastElementChild.textContent = large.map((file) => file.name).join(", ");
   };
 
-  // ---- a row is ticked while its question has an answer
   const tickRow = (question) => {
     find(".sel input", question.closest("tr")).checked = Boolean(question.value);
   };
   const answerAll = (form, answer) => {
-    for (const question of all("[data-question]", form)) {
-      question.value = answer;
-      tickRow(question);
-    }
+    all("[data-question]", form).forEach((question) => { question.value = answer; tickRow(question); });
   };
 
   document.addEventListener("input", (event) => {
@@ -191,7 +187,7 @@
     if (event.target.closest(".sel, [data-ticks], [data-answers-all]")) countSelected(form);
   });
 
-  // ---- a form that holds only a file is sent when that is chosen
+  // a form that holds only a file is sent when that is chosen
   document.addEventListener("change", ({ target }) => {
     if (target.files?.length && find("[data-sends-file]", target.form)) target.form.requestSubmit();
   });
@@ -201,7 +197,7 @@
   document.addEventListener("submit", (event) => {
     const form = event.target;
     if (form.matches("[data-keep]")) store?.setItem(SENT + key(form), "1");
-    // A search without empty parts has a short address that can be mailed.
+    // A search without empty parts has a short address.
     if (form.method === "get") {
       const blank = [...form.elements].filter((node) => node.name && node.value === "");
       blank.forEach((node) => { node.disabled = true; });
@@ -209,7 +205,7 @@
     }
   });
 
-  // ---- htmx
+  // htmx
   const isSent = (ctx) => ctx.request.method !== "GET";
   document.addEventListener("htmx:config:request", ({ detail: { ctx } }) => {
     if (isSent(ctx)) return;
@@ -260,7 +256,7 @@
     // A poll tries again by itself, and must not move a ballot from under a finger.
     if (!ctx.sourceElement.matches("[hx-trigger*='every']")) lost.scrollIntoView({ block: "center" });
   };
-  // An error says itself what to do: the session has ended, somebody was faster.
+  // An error says itself what to do.
   const showFailure = (ctx) => {
     if ([502, 504].includes(ctx.response.status) || !ctx.text) { showLost(ctx); return; } // the proxy got no answer
     const failure = find("#no-answer");
