@@ -52,9 +52,9 @@ def record_leaving(  # noqa: PLR0913 - the facts of a departure
 
     It replaces a resignation or a merger that was recorded for another day.
     """
-    successor_id = db.session.scalar(select(Succession.to_id).filter_by(from_id=member.id))
-    is_same_way = to is MemberStatus.RESIGNED and successor_id == (into.id if into else None)
-    if is_same_way and member.left_on == on:
+    recorded_successor = db.session.scalar(select(Succession.to_id).filter_by(from_id=member.id))
+    successor = into.id if into else None
+    if to is MemberStatus.RESIGNED and (member.left_on, recorded_successor) == (on, successor):
         # A second press must not tell everybody again.
         raise RuleBrokenError(_("This leaving date has already been recorded."))
     withdraw_resignation(actor, member)

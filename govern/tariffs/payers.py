@@ -73,10 +73,11 @@ def with_decimal_point(text: str) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Earlier:
-    """A member's category before the day ``until_on``, and those of its ``facts`` that were different then."""
+    """A member's category and class (``kind``) before the day ``until_on``, and the ``facts`` that were different."""
 
     until_on: date
     category: tuple[str, ...]
+    kind: str
     facts: Mapping[str, str]
 
 
@@ -105,7 +106,8 @@ class Payer:
         """Return the member as it was on a day, as if it had been so all year."""
         for earlier in self.earlier:
             if day < earlier.until_on:
-                return replace(self, category=earlier.category, facts={**self.facts, **earlier.facts}, earlier=())
+                facts = {**self.facts, **earlier.facts}
+                return replace(self, category=earlier.category, kind=earlier.kind, facts=facts, earlier=())
         return replace(self, earlier=()) if self.earlier else self
 
     @property

@@ -13,9 +13,11 @@ from govern.finance.direct_debits.actions.mandates import add_mandate
 from govern.finance.direct_debits.models import Mandate
 from govern.finance.direct_debits.queries.batches import list_changed, list_collectable
 from govern.finance.direct_debits.rules.mandates import Scheme
+from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dues.queries.asking import ask_account
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.models import Instalment
+from govern.finance.invoices.queries.papers import get_paper
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
 from govern.people.members.actions.register import change_member
@@ -81,6 +83,13 @@ def test_a_stored_account_outside_sepa_is_left_out_and_its_member_asked_to_trans
     assert ask_account(get_member(small_cluster.delegates[2].member_id).id, JANUARY).payment.debit is None
     with pytest.raises(RuleBrokenError, match="outside the SEPA area"):
         prepare()
+
+
+@pytest.mark.parametrize(("iban", "is_collected"), [(GERMAN, True), (TURKISH, False)])
+def test_a_new_invoice_announces_no_debit_from_an_account_outside_sepa(member, iban, is_collected):
+    sign(member, iban=iban)
+    invoice = charge_costs(SYSTEM, member, amount_minor=5_00, text="Postage", issued_on=JANUARY)
+    assert (get_paper(invoice).debit is not None) == is_collected
 
 
 def test_a_stored_mandate_gets_its_missing_bic(small_cluster, member):

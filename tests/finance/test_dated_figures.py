@@ -16,12 +16,15 @@ from govern.finance.dues.queries.differences import list_differences
 from govern.finance.invoices.queries.invoices import find_live_invoice
 from govern.kernel.actor import SYSTEM
 from govern.people.accounts.queries.people import list_representatives
+from govern.people.members.actions.classes import assign_class
 from govern.people.members.actions.import_undo import undo_import
 from govern.people.members.actions.importing import apply_import, upload_import
 from govern.people.members.actions.recategorising import apply_due_categories
+from govern.people.members.models import MembershipClass
 from govern.people.members.queries.register import get_member
 from govern.voting.bylaws.queries.roll import members_on
 from tests.support import by_the_month as dues
+from tests.support import factories
 from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.bookings import save, shown_values
 from tests.support.pages import figures_in, leads_to, refusal, text_in, to_do
@@ -154,6 +157,23 @@ def test_the_day_of_a_new_category_can_be_corrected(billed, day, months_as_hospi
 def test_the_weight_changes_on_the_day_even_if_the_invoice_is_kept(billed):
     dues.change_figure(HOSPITAL, "beds", 180, OCTOBER)
     assert (votes_on(date(2027, 9, 30)), votes_on(OCTOBER)) == ([2, 1], [3, 1])
+
+
+def test_the_weight_follows_a_change_from_the_first_of_january_too(billed):
+    dues.change_figure(HOSPITAL, "beds", 180, date(2027, 1, 1))
+    assert votes_on(JULY) == [3, 1]
+
+
+def test_a_class_holds_from_its_day(app, go_to, monkeypatch):
+    without_printing(monkeypatch)
+    supporting = {"for": {"class": "Supporting"}, "components": [10]}
+    bill_two(go_to, rules=[supporting, *dues.SCALE["rules"]])
+    for name, day in (("Supporting", JULY), ("Full", OCTOBER)):
+        given = factories.add(MembershipClass(code=name, name=name))
+        assign_class(SYSTEM, get_member(CLINIC), given, valid_from=day, reason="Letter")
+    db.session.commit()
+    dues.correct_invoices()
+    assert dues.prices(CLINIC) == [80] * 6 + [10] * 3 + [80] * 3
 
 
 def test_an_imported_list_charges_nothing_back_and_can_be_undone(billed):

@@ -499,6 +499,10 @@ class UnitDeclaration(Model):
     member: Mapped[Member] = relationship(viewonly=True)
 
 
+FORMER_CLASS = "class of membership"
+"""The ``unit`` under which a member's class is kept among its former figures. No figure has spaces in its name."""
+
+
 @certified()
 class FormerFigure(Model):
     """What a figure was before it changed on ``until_on``, back to the change before or to the start of that year."""

@@ -3,10 +3,15 @@
 from flask import Flask
 
 from govern.finance.dues.actions.accounts import book_mergers, follow_merger
-from govern.finance.dues.actions.assessing import follow_member, look_for_differences
+from govern.finance.dues.actions.assessing import follow_category, follow_departure, look_for_differences
 from govern.finance.dues.actions.declarations import follow_figures, follow_register
 from govern.finance.dues.actions.figures import record_listed, take_back_listed
-from govern.finance.dues.actions.former_figures import keep_before_import, keep_former_count, list_billed_by_periods
+from govern.finance.dues.actions.former_figures import (
+    keep_before_import,
+    keep_former_class,
+    keep_former_count,
+    list_billed_by_periods,
+)
 from govern.finance.dues.actions.notices import INVITED, NOTICE, rewrite_invited, rewrite_notice
 from govern.finance.dues.actions.receipts import RECEIPT_MAIL, rewrite_receipt_mail
 from govern.finance.dues.actions.resending import resend_invoices
@@ -43,6 +48,7 @@ from govern.people.members.signals import (
     DuesReader,
     category_changed,
     category_changing,
+    class_changing,
     declared_figures,
     departure_changed,
     dues_reader,
@@ -86,9 +92,10 @@ def register(app: Flask) -> None:
         ),
     )
     units_reported.connect(app, follow_register)
-    departure_changed.connect(app, follow_member)
+    departure_changed.connect(app, follow_departure)
     category_changing.connect(app, keep_former_count)
-    category_changed.connect(app, follow_member)
+    class_changing.connect(app, keep_former_class)
+    category_changed.connect(app, follow_category)
     daily_jobs.fill(app, {"dues.look_for_differences": look_for_differences})
     address_corrected.connect(app, resend_invoices)
     merger_changed.connect(app, follow_merger)

@@ -110,7 +110,8 @@ def leaving(member: Card) -> Response:
     how = request.args.get("how", MemberStatus.RESIGNED.value)
     member_id = member.member.id
     recorded = _read_recorded(member.member)
-    form = prefilled(LeavingForm, **{"how": how, "on": today_here()} | recorded)
+    proposed = {"how": how, "on": today_here()} | recorded
+    form = prefilled(LeavingForm, **proposed)
     _offer_successors(form, member_id)
 
     def record() -> None:

@@ -85,9 +85,6 @@ class Member(Model):
     unit_reports: Mapped[list[UnitReport]] = relationship(order_by="UnitReport.year.desc()", viewonly=True)
     contacts: Mapped[list[Contact]] = relationship(order_by="Contact.name, Contact.id", viewonly=True)
     category: Mapped[Category] = relationship(viewonly=True)
-    category_history: Mapped[list[CategoryAssignment]] = relationship(
-        order_by="CategoryAssignment.valid_from", viewonly=True
-    )
 
     @property
     def billed_name(self) -> str:

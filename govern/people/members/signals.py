@@ -72,8 +72,10 @@ departure_changed: Signal[[Actor, int, date], None] = Signal()
 """A member (by key) leaves from a day, or is back from it."""
 category_changing: Signal[[int, int, date], None] = Signal()
 """A member is about to move to a category (both by key) from a day."""
+class_changing: Signal[[int, date], None] = Signal()
+"""A member (by key) is about to get another class from a day."""
 category_changed: Signal[[Actor, int, date], None] = Signal()
-"""A member (by key) has another category from a day."""
+"""A member (by key) has another category or class from a day."""
 roll_changed: Signal[[], None] = Signal()
 """Members were added or edited, so a category may have other members."""
 category_renamed: Signal[[Category, str], None] = Signal()

@@ -123,9 +123,9 @@ def _load_uses(member_ids: Collection[int]) -> dict[int, dict[Mandate, list[_Use
 
 
 def _serves(mandate: Mandate, uses: Sequence[_Use], invoice: Invoice, written_at: datetime) -> bool:
-    """Return whether a mandate was recorded, in force and not lapsed when an invoice was written."""
+    """Return whether a mandate was usable, recorded, in force and not lapsed when an invoice was written."""
     on = invoice.issued_on
-    if mandate.recorded_at > written_at or mandate.signed_on > on:
+    if mandate.is_outside_sepa or mandate.recorded_at > written_at or mandate.signed_on > on:
         return False
     if mandate.ended_on is not None and mandate.ended_on <= on:
         return False

@@ -79,23 +79,33 @@ def renew_unbilled(actor: Actor, year: int, *member_ids: int) -> None:
 def follow_changes(actor: Actor, year: int, member_ids: Collection[int]) -> None:
     """Bring the dues of these members up to date, or note that their invoices differ.
 
-    Votes that change from a day do so whether or not the invoice is corrected, since its amount may stay the same.
+    With dues by the period, votes change whether or not the invoice is corrected, since its amount may stay the same.
     """
     renew_unbilled(actor, year, *member_ids)
     if is_by_periods(year):
         changed = {stored.member_id: stored for stored in list_assessments(year) if stored.member_id in member_ids}
         calculation = recalculate(engine_of(tariff_of_year(year)), list(changed.values()), year)
         for member_id, dues in calculation.dues.items():
-            _store_votes_by_day(actor, changed[member_id], dues)
+            _store_votes(actor, changed[member_id], dues)
     note_differences(year)
 
 
-def follow_member(actor: Actor, member_id: int, on: date) -> None:
-    """Follow a member that leaves, stays after all or changes its category, in all years from a day on."""
-    years = select(Assessment.year).where(Assessment.member_id == member_id, Assessment.year >= on.year)
-    for year in db.session.scalars(years.order_by(Assessment.year)).all():
-        if find_running(year)[0] is not None:
-            follow_changes(actor, year, [member_id])
+def follow_category(actor: Actor, member_id: int, on: date) -> None:
+    """Follow a member that has another category or class, in all years from a day on."""
+    for year in _list_assessed_years(member_id, on):
+        follow_changes(actor, year, [member_id])
+
+
+def follow_departure(actor: Actor, member_id: int, on: date) -> None:
+    """Bring the dues of a member that leaves, or stays after all, up to date, or note that their invoices differ."""
+    for year in _list_assessed_years(member_id, on):
+        renew_unbilled(actor, year, member_id)
+        note_differences(year)
+
+
+def _list_assessed_years(member_id: int, since: date) -> list[int]:
+    years = select(Assessment.year).where(Assessment.member_id == member_id, Assessment.year >= since.year)
+    return [year for year in db.session.scalars(years.order_by(Assessment.year)).all() if find_running(year)[0]]
 
 
 def reassess_everybody(actor: Actor, tariff: Tariff, year: int) -> None:
@@ -115,7 +125,7 @@ def store_assessment(actor: Actor, tariff: Tariff, dues: Assessed, year: int, *,
     computation = lines_text(dues.computation.lines)
     votes = weights(year, member_id, on=date.max).get(member_id, 0)
     if (assessment.tariff_id, assessment.computation, votes) == (tariff.id, computation, dues.votes):
-        _store_votes_by_day(actor, assessment, dues)
+        _store_votes(actor, assessment, dues)
         return assessment
     before = {"amount_minor": assessment.amount_minor, "votes": votes}
     assessment.amount_minor = dues.computation.amount_minor
@@ -136,18 +146,17 @@ def _votes_of(assessment: Assessment, dues: Assessed) -> AssessmentVotes:
     return AssessmentVotes(assessment_id=assessment.id, votes=dues.votes, earlier=earlier)
 
 
-def _store_votes_by_day(actor: Actor, assessment: Assessment, dues: Assessed) -> None:
-    """Store the votes of a member whose figures or category change during the year, or no longer do."""
-    stored = db.session.get(AssessmentVotes, assessment.id)
+def _store_votes(actor: Actor, assessment: Assessment, dues: Assessed) -> None:
+    """Store a member's votes on each day of the year, if they differ. Its dues stay as they are."""
     new = _votes_of(assessment, dues)
-    before = {"votes": stored.votes} if stored else {}
-    stored_earlier = stored.earlier if stored else None
-    if not (stored_earlier or new.earlier) or (before.get("votes"), stored_earlier) == (new.votes, new.earlier):
+    votes = weights(assessment.year, assessment.member_id, on=date.max).get(assessment.member_id, 0)
+    earlier = db.session.scalar(select(AssessmentVotes.earlier).filter_by(assessment_id=assessment.id))
+    if (votes, earlier) == (new.votes, new.earlier):
         return
     db.session.merge(new)
     db.session.flush()
     after = {"votes": new.votes, "reason": "A billing unit or a concession has changed"}
-    record(actor, "dues.reassessed", "assessment", assessment.id, before=before, after=after)
+    record(actor, "dues.reassessed", "assessment", assessment.id, before={"votes": votes}, after=after)
 
 
 def _add_assessment(actor: Actor, tariff: Tariff, dues: Assessed, year: int) -> Assessment:

@@ -1,6 +1,6 @@
 """Keep what a member was billed by before a day, so that a change leaves the earlier periods as they are.
 
-Each function runs before the new figure or category is stored.
+Each function runs before the new figure, category or class is stored.
 """
 
 from collections.abc import Collection, Sequence
@@ -10,7 +10,7 @@ from sqlalchemy import delete, select
 
 from govern import tariffs as engine
 from govern.extensions import db
-from govern.finance.dues.models import FormerFigure
+from govern.finance.dues.models import FORMER_CLASS, FormerFigure
 from govern.finance.dues.queries.payers import find_payer
 from govern.finance.dues.queries.tariffs import is_by_periods
 from govern.finance.invoices.queries.invoices import list_billed
@@ -62,9 +62,20 @@ def keep_former_count(member_id: int, category_id: int, on: date) -> None:
         keep_former_figure(member_id, engine.names_of_label(counted), "", on)
 
 
-def list_billed_by_periods(today: date) -> set[int]:
-    """Return the members whose months, quarters or half-years of this year are invoiced."""
-    return list_billed(today.year) if is_by_periods(today.year) else set()
+def keep_former_class(member_id: int, on: date) -> None:
+    """Keep a member's class for the periods before it gets another."""
+    if on == date(on.year, 1, 1):
+        return
+    before = find_payer(member_id, on.year).as_on(on - DAY).kind
+    # A first class that is given before the year is invoiced, as when the register is set up, holds for all of it.
+    if before or member_id in list_billed_by_periods(on):
+        db.session.merge(FormerFigure(member_id=member_id, unit=FORMER_CLASS, until_on=on, value=before))
+        db.session.flush()
+
+
+def list_billed_by_periods(day: date) -> set[int]:
+    """Return the members whose months, quarters or half-years of this day's year are invoiced."""
+    return list_billed(day.year) if is_by_periods(day.year) else set()
 
 
 def keep_before_import(figures: Sequence[ListedFigure], today: date) -> None:

@@ -10,7 +10,7 @@ from sqlalchemy import and_, literal, null, or_, select, union_all
 
 from govern import tariffs as engine
 from govern.extensions import db
-from govern.finance.dues.models import FormerFigure, UnitDeclaration
+from govern.finance.dues.models import FORMER_CLASS, FormerFigure, UnitDeclaration
 from govern.finance.dues.rules.declarations import DeclarationState
 from govern.people.members.models import CategoryAssignment
 from govern.people.members.queries.membership import list_category_assignments
@@ -102,8 +102,9 @@ def _list_earlier(
         facts = _facts(row, unit, declared)
         # The first change from this day on says what the figure was until then.
         facts |= {figure.unit: figure.value for figure in reversed(former) if figure.until_on >= day}
+        kind = facts.pop(FORMER_CLASS, payer.kind)
         keys = [key for key in facts | dict(payer.facts) if facts.get(key) != payer.facts.get(key)]
-        earlier.append(Earlier(day, names, {key: facts.get(key, "") for key in keys}))
+        earlier.append(Earlier(day, names, kind, {key: facts.get(key, "") for key in keys}))
     return tuple(earlier)
 
 

@@ -9,6 +9,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.members import signals
 from govern.people.members.models import ClassAssignment, Member, MembershipClass
 from govern.people.members.rules.periods import last_day
 from govern.people.members.rules.status import check_order, check_reason
@@ -62,6 +63,7 @@ def assign_class(  # noqa: PLR0913 - the facts of an assignment
     check_reason(reason)
     earlier = select(ClassAssignment.valid_from).where(ClassAssignment.member_id == member.id)
     check_order(valid_from, db.session.scalars(earlier).all())
+    signals.class_changing.send(member.id, valid_from)
     until = last_day(valid_from, to.guest_months)
     assignment = ClassAssignment(
         member_id=member.id,
@@ -75,4 +77,5 @@ def assign_class(  # noqa: PLR0913 - the facts of an assignment
     db.session.flush()
     after = {"class": to.code, "from": valid_from, "until": until, "reason": reason, "document": document}
     record(actor, "member.class_given", "member", member.id, after=after)
+    signals.category_changed.send(actor, member.id, valid_from)
     return assignment

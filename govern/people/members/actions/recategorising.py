@@ -60,7 +60,6 @@ def apply_due_categories(_arguments: object = None) -> None:
     if find_cluster() is None:  # not founded yet
         return
     category_id = category_on(today_here())
-    for member, due_id in db.session.execute(
-        select(Member, category_id).where(category_id != Member.category_id)
-    ).all():
+    due = select(Member, category_id).where(category_id != Member.category_id)
+    for member, due_id in db.session.execute(due).all():
         change_member(SYSTEM, member, category_id=due_id)

@@ -109,6 +109,7 @@ def show(member: Card) -> Response:
     return page(
         "members/show.html",
         card=member,
+        categories=membership.list_category_assignments(member_id),
         own=is_own,
         today=today,
         standing=standing,
