@@ -171,3 +171,12 @@ def test_the_page_of_a_line_takes_a_new_payment_without_the_name_being_typed(off
     answer = save(client, client.get("/bank/lines/1"), known=known)
     assert answer.status_code == 303, refusal(answer)
     assert db.session.scalar(select(Payment.amount_minor).filter_by(received_on=date(2026, 2, day))) == new
+
+
+@pytest.mark.parametrize("office", [BY_THE_MONTH], indirect=True, ids=["with periods"])
+def test_a_line_in_the_month_after_a_late_tick_asks(office):
+    office.tick(date(2026, 1, 28))
+    office.bring(date(2026, 2, 3))
+    assert first_proposal().tick is not None
+    office.match("new")
+    assert paid() == ["01-28", "02-03"]
