@@ -34,6 +34,8 @@ from tests.support.online import adopt_rule, draft_vote, press, work
 from tests.support.pages import has, text_in
 from tests.support.payers import without_printing
 
+pytestmark = pytest.mark.ci
+
 MARCH = date(2027, 3, 20)
 LAST_DAY = date(2027, 5, 29)
 """90 days after the due date."""
