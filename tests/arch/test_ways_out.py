@@ -53,7 +53,7 @@ WHEN_NEEDED = {
     "/interests/confirmation": "when a confirmation is due",
     "/members/apply": "to visitors, by the cluster's own site",
     "/move-in/earlier-holders": "once offices have been imported",
-    "/move-in/offices": "by the upload of offices, one of more such pages than a walk opens",
+    "/move-in/board": "while the board has no seats, or a vacant one",
     "/people/uninvited": "while imported offices wait for their invitations",
     "/public/": "to visitors, by the cluster's own site",
     "/sign-in/link-sent": "after a link was asked for",

@@ -108,12 +108,6 @@ def test_a_new_body_gets_its_seats_once_and_loses_them_by_an_undo(secretary):
     assert faults_of_check() == []
 
 
-def test_a_seat_needs_its_document(secretary):
-    assert "Row 3, Nora Quist: Enter the details" in pages.refusal(
-        secretary.post(upload(secretary, "offices", OFFICES))
-    )
-
-
 @pytest.mark.parametrize(
     ("row", "words"),
     [

@@ -65,9 +65,9 @@ def test_pages(app, staff):
     client = app.test_client().as_user(staff.id, "staff")
     assert is_empty(client.get("/bodies/"), "bodies")
     assert client.get("/bodies/new").status_code == 200
-    assert client.post("/bodies/new", data={"code": "", "name": "", "kind": "board"}).status_code == 422
-    address = client.post("/bodies/new", data={"code": "BOARD", "name": "Board", "kind": "board"}).location
-    assert client.post("/bodies/new", data={"code": "BOARD", "name": "Board", "kind": "board"}).status_code == 422
+    assert client.post("/bodies/new", data={"name": "", "kind": "board"}).status_code == 422
+    address = client.post("/bodies/new", data={"name": "Board", "kind": "board"}).location
+    assert client.post("/bodies/new", data={"name": "Board", "kind": "board"}).status_code == 422
     assert is_empty(client.get(address), "seats")
     assert client.get(f"{address}/seats/new").status_code == 200
     seat = {"position": "1", "label": "Chair", "member": "0", "college": "0", "votes": "y", "kind": "chair"}
@@ -103,7 +103,7 @@ def test_a_seat_is_named_after_the_organisation_of_whoever_sits_there(label, bel
 def test_a_new_body_can_decide_ordinary_business_at_once(app, staff):
     """More yes than no among those who vote, half of the seats taking part: as bodies do without a by-law."""
     client = app.test_client().as_user(staff.id, "staff")
-    client.post("/bodies/new", data={"code": "TRADE", "name": "Trade committee", "kind": "committee"})
+    client.post("/bodies/new", data={"name": "Trade committee", "kind": "committee"})
     body = queries.list_bodies()[-1]
     profile = find_profile_for("ordinary", clock.now().date(), body_id=body.id)
     said = parse_rule(rule_data(profile)).sentences("seats")

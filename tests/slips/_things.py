@@ -171,7 +171,7 @@ THINGS = {
         Way("/members/4/representatives/new", name=TYPO, email="a@quay.example", role="dues_contact", document="A")
     ),
     "people.new": person(Way("/people/invite", name="Ana Ries", email="b@quay.example", role="observer", document="A")),
-    "bodies.new": with_page("body", Way("/bodies/new", name=TYPO, code="X1", kind="committee"), "/bodies/{id}"),
+    "bodies.new": with_page("body", Way("/bodies/new", name=TYPO, kind="committee"), "/bodies/{id}"),
     "bodies.new_seat": labelled(
         "seat", Way("/bodies/2/seats/new", label=TYPO), "/bodies/2", "/bodies/seats/{id}", label="label", edit=""
     ),
@@ -418,7 +418,7 @@ OFFERED = {
         "/bank/lines/2/correct",
     ),
     "banking.past_imports": ("/bank/past-payments/{recorded_past}", "/bank/past-payments/{recorded_past}/undo"),
-    "bodies.renew elections.seats": ("/people/50", "/people/terms/109/dates"),
+    "bodies.renew elections.seats moving_in.board": ("/people/50", "/people/terms/109/dates"),
     "circulars.new": ("/messages/{circular}", "/messages/new?corrects={circular}"),
     "cluster.import_holidays": ("/settings/holidays", "/settings/holidays/1/remove"),
     "cluster.stage": ("/settings/stage", "/settings/stage"),
@@ -458,7 +458,7 @@ OFFERED = {
     "members.assign_class": ("/members/4", "/members/4/class"),
     "members.imports": ("/members/imports/{written_import}", "/members/imports/{written_import}/undo"),
     "moving_in.minutes": ("/meetings/old-minutes", "/meetings/old-minutes/{old_minutes}"),
-    "moving_in.table moving_in.type_offices": (
+    "moving_in.table": (
         "/move-in/imports/{waiting_table}",
         "/move-in/imports/{waiting_table}/cancel",
     ),

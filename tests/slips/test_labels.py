@@ -82,7 +82,7 @@ def test_an_upgrade_mends_the_copy_that_an_earlier_release_left(app, secretary):
 
 
 def test_the_first_rule_of_a_body_follows_its_name(secretary):
-    address = secretary.post("/bodies/new", data={"code": "Q", "name": "Qualty", "kind": "committee"}).location
+    address = secretary.post("/bodies/new", data={"name": "Qualty", "kind": "committee"}).location
     edit(secretary, f"{address}/edit", name="Quality")
     assert stored(RuleProfile)[-1].name == "Ordinary decisions: Quality"
     logged = find_last_payload("body.changed")["with"]

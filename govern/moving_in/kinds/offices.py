@@ -4,7 +4,6 @@ import json
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from datetime import date, timedelta
-from itertools import count
 
 from flask import url_for
 from flask_babel import lazy_gettext as _l
@@ -38,8 +37,8 @@ from govern.people.accounts.rules.access import may_invite_holders, may_read_per
 from govern.people.accounts.rules.appointments import KIND_OF
 from govern.people.bodies.actions.bodies import add_body, change_rules
 from govern.people.bodies.actions.seats import add_seat, remove_unused_seats
-from govern.people.bodies.forms import LONGEST
-from govern.people.bodies.queries import get_body_by_id, get_seat, list_bodies
+from govern.people.bodies.forms.bodies import LONGEST
+from govern.people.bodies.queries import get_body_by_id, get_seat
 from govern.people.bodies.rules import SeatKind
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here
@@ -104,10 +103,7 @@ class OfficesForm(ImportForm):
     document = StringField(
         _l("Appointment document"),
         [Length(max=300)],
-        description=_l(
-            "Required if a current office holder has no appointment document in their row. "
-            "For example: minutes of 20 May 2025."
-        ),
+        description=_l("For example: minutes of 20 May 2025."),
     )
 
 
@@ -165,7 +161,7 @@ def _draft(office: Office, usual_document: str) -> Appointment:
 
 def _store_seat(actor: Actor, planned: PlannedBody, seat: PlannedSeat) -> int:
     if planned.id is None:
-        planned.id = add_body(actor, code=_free_code(planned), name=planned.name, kind=planned.kind).id
+        planned.id = add_body(actor, name=planned.name, kind=planned.kind).id
     body = get_body_by_id(planned.id)
     if body.term_months != planned.term_months:
         change_rules(actor, body, most_seats=body.most_seats, term_months=planned.term_months, stays=body.stays)
@@ -182,15 +178,6 @@ def _store_seat(actor: Actor, planned: PlannedBody, seat: PlannedSeat) -> int:
         carries_treasurer=seat.carries_treasurer,
     )
     return stored.id
-
-
-def _free_code(body: PlannedBody) -> str:
-    """Return a code such as BOARD, or COMMITTEE2 where COMMITTEE is taken."""
-    taken = {other.code for other in list_bodies()}
-    stem = body.kind.value.upper()
-    if stem not in taken:
-        return stem
-    return next(f"{stem}{number}" for number in count(2) if f"{stem}{number}" not in taken)
 
 
 def undo_offices(actor: Actor, run: TableImport) -> None:

@@ -1,3 +1,3 @@
 """The pages of moving in."""
 
-from govern.moving_in.routes import checklist, earlier_holders, old_minutes, tables, typed_offices
+from govern.moving_in.routes import board, checklist, earlier_holders, old_minutes, tables

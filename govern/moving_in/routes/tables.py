@@ -17,7 +17,6 @@ from govern.moving_in.models import TableImport
 from govern.moving_in.queries import Upload, get_kind, get_upload
 from govern.moving_in.routes.blueprint import bp
 from govern.moving_in.rules.access import may_import_table
-from govern.moving_in.rules.rows import MOST_TYPED
 from govern.moving_in.signals import TableKind
 from govern.people.members.forms.importing import UploadForm
 from govern.services.cluster.routes.setting_up import to_next_step
@@ -116,7 +115,6 @@ def _preview_page(upload: Upload, form: ImportForm) -> Response:
         ignored=ignored,
         left_out=sheet.left_out,
         most=ROWS_SHOWN,
-        may_edit=upload.kind.key == "offices" and len(sheet.rows) <= MOST_TYPED,
     )
 
 
@@ -156,9 +154,6 @@ def _columns_page(upload: Upload, sheet: Sheet, form: PlainForm, unclear: Sequen
 @bp.post("/imports/<int:upload_id>/cancel")
 @allow(may_import_table, upload=get_upload)
 def cancel(upload: Upload) -> Response:
-    """Discard the rows. Where they may have been typed, so that no file has them, ask first."""
-    if "ask" in request.form:
-        return page("moving_in/cancel.html", run=upload.run, crumbs=_crumbs(upload.kind), back=_address_of(upload.run))
     run_and_flash(lambda: actions.cancel_import(upload.run), _("The import has been cancelled. Nothing was changed."))
     return redirect(url_for("moving_in.table", kind_id=upload.kind.key), code=303)
 

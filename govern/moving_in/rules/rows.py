@@ -20,8 +20,6 @@ YEARS = range(1800, 2200)
 """A day outside these years is a slip."""
 GUARDED_FORMULAS = ("'=", "'+", "'-", "'@")
 """How an exported text begins that a spreadsheet would otherwise take for a formula."""
-MOST_TYPED = 100
-"""Rows that can be typed or corrected on one page."""
 DASHES = ("-", "\N{EN DASH}", "\N{EM DASH}")
 
 

@@ -50,6 +50,11 @@ def list_bodies() -> Sequence[Body]:
     return db.session.scalars(select(Body).order_by(Body.id)).all()
 
 
+def find_board() -> Body | None:
+    """Return the board; of several, the first."""
+    return db.session.scalar(select(Body).where(IS_BOARD).order_by(Body.id).limit(1))
+
+
 def count_seats() -> dict[int, tuple[int, int]]:
     """Return (seats, voting seats) by the id of each body that has any."""
     voting = func.count().filter(Seat.votes.is_(True))
@@ -61,6 +66,14 @@ def count_seats() -> dict[int, tuple[int, int]]:
 def list_seats(body_id: int) -> Sequence[Seat]:
     """Return the seats of a body by position, abolished ones too."""
     return db.session.scalars(select(Seat).where(Seat.body_id == body_id).order_by(Seat.position)).all()
+
+
+def list_vacant_seats(body_id: int) -> list[Seat]:
+    """Return by position the seats that nobody holds, is invited to or is going to hold."""
+    seats = [seat for seat in list_seats(body_id) if not seat.abolished]
+    holders = list_seat_holders([seat.id for seat in seats], today_here(), coming=True)
+    held_ids = {appointment.seat_id for appointment, _user in holders}
+    return [seat for seat in seats if seat.id not in held_ids]
 
 
 def list_all_seats() -> Sequence[Seat]:

@@ -12,7 +12,7 @@ TABLE = {
     "moving_in.earlier_holders": ("may_invite_holders", STAFF),
     "people.uninvited": ("may_invite_holders", STAFF),
     "moving_in.index": ("may_move_in", STAFF),
-    "moving_in.type_offices": ("may_invite_holders", STAFF),
+    "moving_in.board": ("may_change_bodies", STAFF),
     "moving_in.table": ("may_import_table", STAFF, KIND),
     "moving_in.template": ("may_import_table", STAFF, KIND),
     "moving_in.show": ("may_import_table", STAFF, WAITING),

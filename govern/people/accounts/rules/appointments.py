@@ -95,8 +95,8 @@ def roles_to_give(actor: Actor) -> tuple[Role, ...]:
 
 
 def needs_document(role: Role) -> bool:
-    """Return whether the role needs a document of appointment, as it does for whoever votes or answers for others."""
-    return role in VOTING_ROLES or role is Role.LIAISON
+    """Return whether the role needs a document of appointment, as it does to speak for a member or department."""
+    return role in CASTS_VOTES or role is Role.LIAISON
 
 
 def check_mandate(role: Role, *, votes_for: Iterable[str], delegate: str) -> None:

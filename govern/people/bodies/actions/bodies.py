@@ -4,6 +4,7 @@ from sqlalchemy import exists, select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.kernel.codes import make_code
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.queries.people import list_seat_holders
@@ -19,10 +20,11 @@ from govern.services.deletions.actions import delete_unused
 from govern.services.deletions.queries import Deletion, table_named
 
 
-def add_body(actor: Actor, *, code: str, name: str, kind: BodyKind) -> Body:
-    """Add an organ of the cluster; InputError when its code is taken."""
-    code = code.strip().upper()
-    if any(body.code == code for body in queries.list_bodies()):
+def add_body(actor: Actor, *, name: str, kind: BodyKind, code: str = "") -> Body:
+    """Add an organ of the cluster. Without a ``code`` it gets one from its name; InputError for one that is taken."""
+    taken = {body.code for body in queries.list_bodies()}
+    code = code.strip().upper() or make_code(name, taken)
+    if code in taken:
         raise InputError(_("The code %(code)s is already in use. Choose another one.", code=code))
     body = Body(code=code, name=name.strip(), kind=kind)
     db.session.add(body)
@@ -60,13 +62,15 @@ def change_rules(actor: Actor, body: Body, *, most_seats: int, term_months: int,
     Nobody loses a seat through this change.
     """
     before = {"most_seats": body.most_seats, "term_months": body.term_months, "stays": body.stays}
+    old_months = body.term_months
     body.most_seats = most_seats
     body.term_months = term_months
     body.stays = stays
     seat_ids = [seat.id for seat in queries.list_seats(body.id)]
     for appointment, _user in list_seat_holders(seat_ids, today_here()):
         # A holder without a last day stays until somebody follows. The new term only says when that is due.
-        if appointment.valid_to is None:
+        # An end of term that somebody has entered stays as it is.
+        if appointment.valid_to is None and appointment.term_to in {None, last_day(appointment.valid_from, old_months)}:
             appointment.term_to = last_day(appointment.valid_from, term_months)
     db.session.flush()
     after = {"most_seats": most_seats, "term_months": term_months, "stays": stays}

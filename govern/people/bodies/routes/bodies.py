@@ -7,6 +7,8 @@ from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
+from govern.kernel.errors import InputError
+from govern.kernel.texts import fold
 from govern.people.accounts.actions.consent import AWAITED
 from govern.people.accounts.queries.former_members import warn_of_former_members
 from govern.people.accounts.queries.terms import list_terms
@@ -16,7 +18,7 @@ from govern.people.accounts.rules.term_dates import may_correct_term
 from govern.people.bodies import queries, rules
 from govern.people.bodies.actions import bodies as actions
 from govern.people.bodies.actions.terms import renew_terms
-from govern.people.bodies.forms import KINDS, BodyForm, CallingForm, NameForm, RenewalForm, RulesForm
+from govern.people.bodies.forms.bodies import KINDS, BodyForm, CallingForm, NameForm, RenewalForm, RulesForm
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.routes.blueprint import bp
 from govern.people.bodies.rules import BodyKind
@@ -31,13 +33,19 @@ from govern.web.pages import page
 @bp.get("/")
 @allow(rules.may_read_bodies)
 def index() -> Response:
+    may_change = rules.may_change_bodies(actor())
     return page(
         "bodies/index.html",
+        offers_board=may_change and _lacks_holders(queries.find_board()),
         bodies=queries.list_bodies(),
         seats=queries.count_seats(),
         kinds=KINDS,
-        may_change=rules.may_change_bodies(actor()),
+        may_change=may_change,
     )
+
+
+def _lacks_holders(board: Body | None) -> bool:
+    return board is None or not queries.list_seats(board.id) or bool(queries.list_vacant_seats(board.id))
 
 
 @bp.route("/new", methods=["GET", "POST"])
@@ -48,7 +56,10 @@ def new() -> Response:
 
     def act() -> Body:
         kind = BodyKind(form.kind.data)
-        return actions.add_body(actor(), code=form.code.data or "", name=form.name.data or "", kind=kind)
+        # Without a code to collide, a second press would add the body twice.
+        if any(fold(body.name) == fold(text_value(form.name)) for body in queries.list_bodies()):
+            raise InputError(_("A governing body with this name already exists."))
+        return actions.add_body(actor(), name=form.name.data or "", kind=kind)
 
     if form.validate_on_submit() and (body := attempt(form, act)):
         flash_message(_("Governing body added"))
@@ -190,4 +201,5 @@ def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
         colleges={college.id: college for college in list_colleges()},
         kinds=KINDS,
         may_change=may_change,
+        offers_board=may_change and body == queries.find_board() and _lacks_holders(body),
     )

@@ -8,7 +8,7 @@ from werkzeug.wrappers import Response
 
 from govern.people.bodies import queries, rules
 from govern.people.bodies.actions import corrections as actions
-from govern.people.bodies.forms import AbolishForm, SeatFactsForm
+from govern.people.bodies.forms.bodies import AbolishForm, SeatFactsForm
 from govern.people.bodies.mails import compare_facts
 from govern.people.bodies.models import Seat
 from govern.people.bodies.routes.blueprint import bp

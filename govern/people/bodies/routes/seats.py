@@ -9,7 +9,7 @@ from werkzeug.wrappers import Response
 from govern.people.accounts.queries.terms import list_terms
 from govern.people.bodies import queries, rules
 from govern.people.bodies.actions import seats as actions
-from govern.people.bodies.forms import NewSeatForm, SeatForm
+from govern.people.bodies.forms.bodies import NewSeatForm, SeatForm
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.routes.blueprint import bp
 from govern.people.bodies.rules import SeatKind

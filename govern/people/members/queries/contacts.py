@@ -4,18 +4,21 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, and_, exists, or_, select
+from sqlalchemy import ColumnElement, and_, exists, func, or_, select
 from sqlalchemy.orm import contains_eager, joinedload
 
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Role
+from govern.kernel.texts import fold
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.validity import stands_on
 from govern.people.members.models import Contact, ImportRun, Member
 from govern.people.members.rules.persons import Person, new_people
 from govern.people.members.rules.status import GONE
+from govern.services.cluster.queries import today_here
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +59,21 @@ def known_people() -> Mapping[int, Sequence[Person]]:
     for row in db.session.execute(appointed.union_all(named)):
         people[row.member_id].append(Person(name=row.name, email=row.email, phone=row.phone, role=row.role))
     return people
+
+
+class KnownPerson(NamedTuple):
+    name: str
+    email: str
+
+
+def list_known_people() -> list[KnownPerson]:
+    """Return by name everybody with an account or a role to come, and the contacts of members that have an address."""
+    has_role = User.id.in_(select(Appointment.user_id).where(stands_on(today_here())))
+    users = select(User.name, User.email).where(or_(User.active, has_role))
+    contacts = select(Contact.name, func.lower(Contact.email)).join(Contact.member)
+    contacts = contacts.where(Member.status.not_in(GONE), Contact.name != "", Contact.email != "")
+    people = [KnownPerson(name, email) for name, email in db.session.execute(users.union(contacts))]
+    return sorted(people, key=lambda person: (fold(person.name), person.email))
 
 
 def list_invitees(on: date) -> list[Invitee]:

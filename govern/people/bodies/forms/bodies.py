@@ -26,7 +26,6 @@ SEAT_KIND_CHOICES = [SelectChoice(kind.value, name) for kind, name in SEAT_KINDS
 
 
 class BodyForm(FlaskForm):
-    code = StringField(_l("Code"), validators=[InputRequired(_l("Enter a short code, such as BOARD.")), Length(max=20)])
     name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST)])
     kind = SelectField(_l("Type"), choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()])
 

@@ -1,0 +1,1 @@
+"""Shapes of what is typed about bodies and seats."""
