@@ -21,6 +21,7 @@ WHY_UNGUARDED = {
         *("dues.plan", "dues.recovery", "dues.refund", "dues.reduce"),
         *("dues.new_draft", "dues.new_draft_text", "elections.new", "meetings.new_election", "meetings.new_item"),
         *("members.invitations", "members.new_class", "members.renew_licence"),
+        "moving_in.board",
         "patients.new_round",
         "banking.split_account",
     },
