@@ -112,8 +112,8 @@ def _measure(times: int, *, with_export: bool = True) -> Cost:
 
 def _bring_members(secretary: Secretary, count: int) -> None:
     members = [f"Clinic {n};Category 0;{FIRST_DAY};Dana Reed;dana@clinic{n}.example" for n in range(count)]
-    preview = secretary.upload("/members/imports", "Name;Type;Member since;Contact person;E-mail", members)
-    secretary.send(f"{preview}/apply")
+    preview = secretary.upload("/move-in/tables/members", "Name;Type;Member since;Contact person;E-mail", members)
+    secretary.send(preview)
     while run_chains():  # a long list is left to the worker
         pass
     debts = [f"Clinic {n};R-{n:04};2025-10-31;1500,00" for n in range(count)]

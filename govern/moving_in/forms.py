@@ -1,24 +1,53 @@
-"""What is entered on the preview of an import."""
+"""The upload of a table, and what is entered on its preview."""
 
 from collections.abc import Sequence
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
+from flask_wtf.file import FileField, FileRequired
 from wtforms import BooleanField, Field, SelectField
 from wtforms.validators import ValidationError
 
+from govern.finance.ledger.forms.books import MoneyAccountField
 from govern.meetings.forms.old_minutes import a_past_day, readers_field
 from govern.moving_in.rules.file_names import propose_body, propose_day
 from govern.people.bodies.models import Body
+from govern.people.members.rules.import_plan import Plan
 from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
-from govern.web.forms import Required, prefilled
+from govern.web.forms import CheckboxList, Required, prefilled
+
+
+class UploadForm(FlaskForm):
+    file = FileField(_l("File"), [FileRequired(_l("Choose a CSV, Excel or ODS file."))])
 
 
 class ImportForm(FlaskForm):
     """A kind of table adds its own fields in a subclass. The preview draws each with its description as the hint."""
 
     skip_faulty = BooleanField(_l("Skip rows with errors when importing"))
+
+
+class PaymentsForm(ImportForm):
+    account = MoneyAccountField(_l("Paid into"))
+
+
+class MembersForm(ImportForm):
+    leave_out = CheckboxList(
+        _l("Which of these are duplicates?"),
+        description=_l("Ticked rows will not be imported."),
+        coerce=int,
+        choices=[],
+        validate_choice=False,
+    )
+
+    def ask_about_duplicates(self, plan: Plan, most: int) -> None:
+        """Offer the ``most`` likely duplicates. Those that leave little doubt are ticked beforehand."""
+        names = {creation.row: creation.values["name"] for creation in plan.created}
+        rows = sorted(plan.duplicates, key=lambda row: not plan.duplicates[row].is_strong)[:most]
+        self.leave_out.offer({str(row): _("Row %(row)s: %(name)s", row=row, name=names[row]) for row in rows})
+        if not self.is_submitted():
+            self.leave_out.data = [row for row in rows if plan.duplicates[row].is_strong]
 
 
 class MinutesForm(FlaskForm):

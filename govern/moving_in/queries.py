@@ -21,6 +21,7 @@ from govern.tables.headings import columns_by, key_of, understood_by
 from govern.tables.sheet import Sheet, read_sheet
 from govern.words import words_of
 
+FINISHED = _("This import has finished or been cancelled. Upload the file again.")
 MOST_ROWS = 2000
 """Of one file, which is stored while the browser and all other writers wait."""
 
@@ -73,7 +74,7 @@ def count_imported() -> dict[str, int]:
 def waiting_content(run: TableImport) -> bytes:
     """Return the uploaded file; RuleBrokenError once it is imported or cancelled."""
     if run.content is None:
-        raise RuleBrokenError(_("This import has finished or been cancelled. Upload the file again."))
+        raise RuleBrokenError(FINISHED)
     return run.content
 
 

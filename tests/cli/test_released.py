@@ -648,7 +648,7 @@ def test_its_decisions_of_each_kind_and_what_waits_are_still_there(totara):
 
     secretary = totara.test_client().as_user("petra.lund@example.org", "staff")
     assert "Report of the board" in read(secretary, "/meetings/2")
-    assert secretary.post("/members/imports/1/undo").status_code == 303
+    assert secretary.post("/move-in/imports/members-1/undo").status_code == 303
     assert len(stored(Member)) == 4
 
 

@@ -25,7 +25,7 @@ from govern.services.jobs.actions.queue import run_chains
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.bookings import book_on_page, reopen_on_page, save, shown_values
-from tests.support.pages import figures, has, is_empty, leads_to, notices, refusal, text_in, to_do
+from tests.support.pages import figures, has, is_empty, notices, refusal, text_in, to_do
 
 pytestmark = pytest.mark.ci
 
@@ -246,7 +246,7 @@ def test_past_payments_are_uploaded_mapped_checked_recorded_and_undone(app, keys
 
     def upload(text):
         file = (io.BytesIO(text.encode()), "paid.csv")
-        return client.post("/bank/past-payments", data={"file": file}, content_type="multipart/form-data").location
+        return client.post("/move-in/tables/payments", data={"file": file}, content_type="multipart/form-data").location
 
     at = upload("Tag,Wer,Wert,Note\n2026-03-01,M001,100.00,first\n2026-03-02,M404,1.00,\n")
     assert has(client.get(at), "unclear")
@@ -254,19 +254,19 @@ def test_past_payments_are_uploaded_mapped_checked_recorded_and_undone(app, keys
     twice = client.post(f"{at}/columns", data=said | {"field": ["date", "date", "amount", ""]})
     assert (twice.status_code, "Two columns are marked as containing the date" in twice.text) == (422, True)
     assert client.post(f"{at}/columns", data=said).status_code == 303
-    assert "M404" in text_in(client.get(at), "refused")
-    refused = client.post(f"{at}/record")
+    assert "M404" in text_in(client.get(at), "faults")
+    refused = client.post(at)
     assert figures(refusal(refused)) == ["1"]
-    assert client.post(f"{at}/record", data={"skip_refused": "y"}).status_code == 303
+    assert client.post(at, data={"skip_faulty": "y"}).status_code == 303
     assert [p.amount_minor for p in db.session.scalars(select(Payment))] == [100_00]
-    assert "M404" in text_in(client.get(at), "refused"), "what was left out can still be read"
-    assert client.post(f"{at}/record").status_code == 422
+    assert "M404" in text_in(client.get(at), "faults"), "what was left out can still be read"
+    assert client.post(at).status_code == 422
     second = upload("Tag,Wer,Wert\n2026-03-01,M001,100.00\n")
-    assert has(client.get(second), "record"), "the saved map serves it"
-    assert not leads_to(client.get(second), f"{second}/record")
-    assert not has(client.get(second), "refused")
-    assert client.post(f"{second}/discard").status_code == 303
-    assert "paid.csv" in client.get("/bank/past-payments").text
+    assert "There is nothing new to import." in client.get(second).text, "the saved map serves it"
+    assert not has(client.get(second), "apply")
+    assert not has(client.get(second), "faults")
+    assert client.post(f"{second}/cancel").status_code == 303
+    assert "paid.csv" in client.get("/move-in/tables/payments").text
     assert "1 payment will be" in client.get(f"{at}/undo").text
     assert "will be reversed" in client.get(f"{at}/undo").text
     assert client.post(f"{at}/undo").status_code == 303

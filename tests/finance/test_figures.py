@@ -80,14 +80,14 @@ def offered(page):
 
 
 def test_counts_side_by_side_are_previewed_and_billed_under_their_headings():
-    address = f"/members/imports/{upload(*ROWS).id}"
+    address = f"/move-in/imports/members-{upload(*ROWS).id}"
     clerk = secretariat()
     chosen = {"heading": HEAD.split(","), "field": ["name", "category", *COUNTS.values()]}
     assert clerk.post(f"{address}/columns", data=chosen).status_code == 303
     preview = text_in(clerk.get(address), "created")
     for figure in ("120 Camas", "300 Empleados", "24 Habitaciones", "3 Profesionales", "50 Empleados"):
         assert figure in preview
-    clerk.post(f"{address}/apply")
+    clerk.post(address)
     assert db.session.scalars(select(Category.unit).order_by(Category.id)).all() == list(COUNTS)
     adopt()
     assert dues() == [120_00, 24_00, 7_00, 50_00]

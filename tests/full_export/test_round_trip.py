@@ -79,10 +79,12 @@ def test_the_demo_moves_into_a_new_cluster(demo_app, sqlite_template, tmp_path):
         factories.cluster()
         factories.body()
         secretary, second = (app.test_client().as_user(factories.staff(name), "staff") for name in ("One", "Two"))
-        sent = secretary.post("/members/imports", data={"file": (io.BytesIO(files["move-in/members.csv"]), "m.csv")})
+        sent = secretary.post(
+            "/move-in/tables/members", data={"file": (io.BytesIO(files["move-in/members.csv"]), "m.csv")}
+        )
         # The import knows only active and former members, and says so of the one that is admitted.
         assert "Admitted&#39;: this member will be imported as active" in secretary.get(sent.location).text
-        applied = secretary.post(f"{sent.location}/apply")
+        applied = secretary.post(sent.location)
         assert applied.status_code == 303
         bring_in(secretary, "offices", files["move-in/offices.csv"], document="The export")
         bring_in(secretary, "opening", files["move-in/opening.csv"], on=str(today))

@@ -96,7 +96,7 @@ def test_from_an_empty_folder_to_a_decided_vote_and_a_sent_invoice(tmp_path, inb
     ada = Person(browser, address)
     ada.goto(re.search(r"/invitations/\S+", printed)[0])
     ada.press("Accept and sign in")
-    ada.goto("/members/imports")
+    ada.goto("/move-in/tables/members")
     with ada.page.expect_navigation():
         ada.page.set_input_files("input[type=file]", [{"name": "m.csv", "mimeType": "", "buffer": MEMBERS.encode()}])
     ada.press(re.compile("3 members"))

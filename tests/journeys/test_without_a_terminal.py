@@ -55,7 +55,7 @@ def found(ada, mails):
 
 
 def invite_people(ada):
-    ada.goto("/members/imports")
+    ada.goto("/move-in/tables/members")
     with ada.page.expect_navigation():
         ada.page.set_input_files("input[type=file]", [{"name": "m.csv", "mimeType": "", "buffer": MEMBERS.encode()}])
     ada.press(re.compile("3 members"))

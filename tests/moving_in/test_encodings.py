@@ -45,8 +45,8 @@ def choose(client, address, encoding):
 )
 def test_turkish_and_croatian_headings_need_no_mapping(secretary, zone, encoding, table):
     db.session.execute(update(Cluster).values(zone=f"Europe/{zone}"))
-    address = send(secretary, "/members/imports", table.encode(encoding))
-    secretary.post(f"{address}/apply")
+    address = send(secretary, "/move-in/tables/members", table.encode(encoding))
+    secretary.post(address)
     member = stored(Member)[-1]
     assert f"{member.name};{member.category.name};{member.joined_on:%d.%m.%Y};{member.town}" == table.splitlines()[1]
 
@@ -58,7 +58,7 @@ def test_moving_in_takes_the_encoding_that_is_named(secretary):
     assert [task.title for task in stored(Task)] == [NAME]
 
 
-@pytest.mark.parametrize("start", ["/bank/imports", "/bank/past-payments"])
+@pytest.mark.parametrize("start", ["/bank/imports", "/move-in/tables/payments"])
 def test_the_tables_of_the_bank_take_it_too(secretary, start):
     table = f"Date,Amount,Name,Reference\n2026-10-24,120.00,M01,{NAME}\n2026-10-25,-3.00,M01,Fee\n"
     address = send(secretary, start, table.encode("cp1254"))

@@ -85,8 +85,9 @@ def test_unknown_headings_are_asked(secretary):
 def test_faulty_rows_are_named_and_left_out_only_on_request(secretary):
     address = upload(secretary, "tasks", "Task,Owner,Due\nCall,Nobody,2027-03-04\nAsk,V01,soon\nGo,V01,2027-03-04\n")
     faults = pages.text_in(secretary.get(address), "faults")
-    assert "2 Owner Govern cannot tell which member" in faults
-    assert "3 Due 'soon' is not a valid date" in faults
+    assert "Owner: Govern cannot tell which member" in faults
+    assert "Due: 'soon' is not a valid date" in faults
+    assert ("Call (row 2)" in faults, "Ask (row 3)" in faults) == (True, True)
     assert "2 rows have errors" in pages.refusal(secretary.post(address))
     secretary.post(address, data={"skip_faulty": "y"})
     assert [task.title for task in stored(Task)] == ["Go"]
@@ -145,8 +146,8 @@ def test_a_template_is_understood_by_a_reader_of_another_language(secretary, lan
 def test_an_imported_address_keeps_its_lines(secretary, as_workbook):
     table = (["Name", "Category", "Address"], [["Alder Eye\nCentre", "Hospitals", "Quay  1\r\n1000 Aurel"]])
     content = xlsx_file("Members", *table) if as_workbook else csv_file(*table)
-    address = secretary.post("/members/imports", data={"file": (io.BytesIO(content), "members")}).location
-    assert secretary.post(f"{address}/apply").status_code == 303
+    address = secretary.post("/move-in/tables/members", data={"file": (io.BytesIO(content), "members")}).location
+    assert secretary.post(address).status_code == 303
     member = stored(Member)[-1]
     assert (member.name, member.address) == ("Alder Eye Centre", "Quay 1\n1000 Aurel")
 

@@ -116,12 +116,12 @@ def test_each_save_leads_to_the_next_step(app, at_d):
     secretary = app.test_client().as_user(factories.staff(), "staff")
     assert "Choose other features" in text_in(secretary.get("/"), "setup")
     answer = secretary.post("/set-up/past/is_new", data={"asked": "extras", "extras": ["standards"]})
-    assert answer.location == "/members/imports"
+    assert answer.location == "/move-in/tables/members"
     assert leads_to(secretary.get("/"), "/standards/")
 
-    preview = secretary.post("/members/imports", data={"file": (io.BytesIO(MEMBERS), "members.csv")}).location
-    assert secretary.get(preview).text.count("depend on it cannot be calculated") == 1, "practices have no beds"
-    assert secretary.post(f"{preview}/apply").location == "/members/invitations"
+    preview = secretary.post("/move-in/tables/members", data={"file": (io.BytesIO(MEMBERS), "members.csv")}).location
+    assert secretary.get(preview).text.count("no figure is given") == 1, "practices have no beds"
+    assert secretary.post(preview).location == "/members/invitations"
     assert "Next: Invite voting representatives" in flashed(secretary.get("/members/invitations"), "info")
     assert "of 7 done" in text_in(secretary.get("/"), "setup")
 

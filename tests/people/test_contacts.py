@@ -41,12 +41,12 @@ def client(app, at_d):
 
 def upload(client, text=LIST):
     file = {"file": (io.BytesIO(text.encode()), "members.csv"), "mapping": ""}
-    return client.post("/members/imports", data=file, content_type="multipart/form-data").location
+    return client.post("/move-in/tables/members", data=file, content_type="multipart/form-data").location
 
 
 def written(client, text=LIST):
     at = upload(client, text)
-    assert client.post(f"{at}/apply").status_code == 303
+    assert client.post(at).status_code == 303
     return at
 
 
@@ -109,7 +109,7 @@ def test_a_list_imported_twice_invites_nobody_twice(client):
     press(client)
     before = posts()
     page = client.get(upload(client)).text
-    assert (has(page, "apply"), has(page, "refused"), '/apply"' in page) == (True, False, False)
+    assert (has(page, "apply"), has(page, "faults"), "nothing new to import" in page) == (False, False, True)
     assert client.get("/members/invitations").status_code == 200, "Ines Brandt still has no address"
     press(client)
     assert posts() == before
@@ -152,7 +152,7 @@ def test_several_columns_are_said_to_name_people(client):
     at = upload(client, "Organisation;Tier;Wer;Auch\nLake Hospital;Gold;Ana Reis;Rui Costa\n")
     said = {"heading": ["Organisation", "Tier", "Wer", "Auch"], "field": ["name", "category", "contact", "contact"]}
     assert client.post(f"{at}/columns", data=said).status_code == 303
-    client.post(f"{at}/apply")
+    client.post(at)
     assert set(keys()) == {"Ana Reis", "Rui Costa"}
 
 

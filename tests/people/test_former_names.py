@@ -18,8 +18,8 @@ def test_a_member_is_found_by_each_name_it_has_had(small_cluster):
     change_member(SYSTEM, get_member(member_id), name="Hospital Roble")
     secretary = small_cluster.secretary.client()
     file = io.BytesIO(b"Code,Name,Category\nM01,Hospital Nogal,SOC")
-    run = secretary.post("/members/imports", data={"file": (file, "list.csv")}).location
-    secretary.post(f"{run}/apply")
+    run = secretary.post("/move-in/tables/members", data={"file": (file, "list.csv")}).location
+    secretary.post(run)
     assert get_member(member_id).name == "Hospital Nogal"
     for search in ("/search", "/members/"):
         for word in ("alamo", "ROBLE", "Nogal"):

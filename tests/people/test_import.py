@@ -125,19 +125,23 @@ def test_each_fault_is_named_and_nothing_is_written(cluster):
     with pytest.raises(InputError) as refused:
         put(text)
     assert refused.value.faults == [
-        "row 2, joined_on: '2019-13-01' is not a valid date. Use the format 2026-05-31.",
         "row 3, category: a new member needs a category",
         "row 4, name: no name",
-        'row 6, public_body: "perhaps" is neither yes nor no',
         "row 8, name: 'EPSILON' is already in row 7",
     ]
     db.session.rollback()
     assert count(Member) == 0
     factories.cluster()
     _run, plan = put(text, skip_refused=True)
-    assert (len(plan.created), len(plan.refused)) == (2, 5)
+    assert (len(plan.created), len(plan.refused)) == (4, 3)
+    assert [(fault.row, fault.why) for fault in plan.warned if fault.is_left_out] == [
+        (2, "'2019-13-01' is not a valid date. Use the format 2026-05-31."),
+        (6, '"perhaps" is neither yes nor no'),
+    ]
     # Row 7 tells for the whole column that the day comes first.
-    assert db.session.scalars(select(Member.joined_on).order_by(Member.id)).all() == [
+    assert db.session.scalars(
+        select(Member.joined_on).where(Member.joined_on.is_not(None)).order_by(Member.id)
+    ).all() == [
         date(2020, 4, 3),
         date(2020, 4, 13),
     ]
@@ -243,40 +247,40 @@ def test_what_was_changed_again_is_not_undone(cluster):
 
 def test_the_pages_check_apply_and_undo(app, cluster):
     client = app.test_client().as_user(factories.staff(), "staff")
-    assert client.get("/members/imports").status_code == 200
-    assert client.post("/members/imports", data={}).status_code == 422
-    bad = SMALL + "https://d.example.org,Gold,sometime,Delta,\n"
+    assert client.get("/move-in/tables/members").status_code == 200
+    assert client.post("/move-in/tables/members", data={}).status_code == 422
+    bad = SMALL + "https://d.example.org,,,Delta,\n"
     file = {"file": (io.BytesIO(bad.encode()), "list.csv"), "mapping": ""}
-    answer = client.post("/members/imports", data=file, content_type="multipart/form-data")
+    answer = client.post("/move-in/tables/members", data=file, content_type="multipart/form-data")
     assert answer.status_code == 303
     page = client.get(answer.location)
-    assert "sometime" in text_in(page, "refused")
-    assert "Gold, Silver" in page.text
-    refused = client.post(f"{answer.location}/apply", data={})
+    assert "Delta (row 5)" in text_in(page, "faults")
+    assert "Gold and Silver" in page.text
+    refused = client.post(answer.location, data={})
     assert refused.status_code == 422
     assert count(Member) == 0
-    assert client.post(f"{answer.location}/apply", data={"skip_refused": "y"}).status_code == 303
+    assert client.post(answer.location, data={"skip_faulty": "y"}).status_code == 303
     assert count(Member) == 3
     assert "Undo this import" in client.get(answer.location).text
     assert client.get(f"{answer.location}/undo").status_code == 200
     assert client.post(f"{answer.location}/undo").status_code == 303
     assert count(Member) == 0
-    assert "Undone" in client.get("/members/imports").text
+    assert "Undone" in client.get("/move-in/tables/members").text
 
 
 def test_the_preview_says_what_changes_in_the_words_of_the_form(app, cluster):
     put(SMALL)
     client = app.test_client().as_user(factories.staff(), "staff")
     file = {"file": (io.BytesIO(SMALL.replace("2019-03-01", "2019-04-01").encode()), "list.csv")}
-    answer = client.post("/members/imports", data=file, content_type="multipart/form-data")
+    answer = client.post("/move-in/tables/members", data=file, content_type="multipart/form-data")
     assert "Joined on: Mon 1 Apr 2019" in client.get(answer.location).text
 
 
 def test_an_uploaded_file_can_be_thrown_away(app, cluster):
     client = app.test_client().as_user(factories.staff(), "staff")
     file = {"file": (io.BytesIO(SMALL.encode()), "list.csv")}
-    answer = client.post("/members/imports", data=file, content_type="multipart/form-data")
-    assert client.post(f"{answer.location}/discard").status_code == 303
+    answer = client.post("/move-in/tables/members", data=file, content_type="multipart/form-data")
+    assert client.post(f"{answer.location}/cancel").status_code == 303
     assert db.session.scalar(select(ImportRun.content)) is None
 
 
@@ -387,8 +391,9 @@ def test_counts_grouped_by_points_and_years_of_joining_are_read_or_told(cluster)
     days = [change.values["joined_on"] for change in plan.created]
     assert days == [date(2018, 1, 1), date(2019, 3, 1), date(2019, 4, 1)]
     assert plan.warned[0].why == "'2018' does not specify a day; Mon 1 Jan 2018 will be used"
-    with pytest.raises(InputError, match=r"“12\.000” could be read in two ways"):
-        put("name;category;beds\nDelta;Hospital;12.000\n")
+    _run, plan = put("name;category;beds\nDelta;Hospital;12.000\n")
+    assert plan.created[0].units is None
+    assert "“12.000” could be read in two ways" in plan.warned[0].why
 
 
 @pytest.mark.parametrize(("heading", "read"), [("Betten", "beds"), ("Places", "places")])

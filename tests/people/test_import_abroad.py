@@ -30,7 +30,9 @@ def secretary(app, at_d):
 
 
 def test_a_mexican_list_needs_one_answer_and_begins_the_fee_scale(secretary):
-    address = secretary.post("/members/imports", data={"file": (BytesIO(PADRON.encode()), "padron.csv")}).location
+    address = secretary.post(
+        "/move-in/tables/members", data={"file": (BytesIO(PADRON.encode()), "padron.csv")}
+    ).location
     question = secretary.get(address)
     assert has(question, "unclear")
     assert not notices(question, "warn", "main")
@@ -38,7 +40,7 @@ def test_a_mexican_list_needs_one_answer_and_begins_the_fee_scale(secretary):
     form.fields["date_order"] = "dmy"
     assert secretary.post(form.action, data=MultiDict(form.form_values())).status_code == 303
     assert not has(secretary.get(address), "warned")
-    assert secretary.post(f"{address}/apply").status_code == 303
+    assert secretary.post(address).status_code == 303
     first = stored(Member)[0]
     assert (first.joined_on, first.category.name, first.postal.is_complete) == (date(2019, 5, 2), "Hospital", True)
     fields = html.fromstring(secretary.get("/dues/tariffs/drafts/new").text).get_element_by_id("tariff").fields

@@ -14,7 +14,7 @@ from govern.people.members.models import ImportRun, Member, UnitReport
 from govern.people.members.queries.imports import plan_of
 from govern.services.jobs.actions.queue import run_due
 from tests.support import factories
-from tests.support.pages import has, text_in
+from tests.support.pages import has
 
 pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
 
@@ -32,7 +32,7 @@ def house(app, at_d):
 
 def send(client, text, name="list.csv"):
     file = (io.BytesIO(text.encode()), name)
-    return client.post("/members/imports", data={"file": file}, content_type="multipart/form-data")
+    return client.post("/move-in/tables/members", data={"file": file}, content_type="multipart/form-data")
 
 
 def test_unknown_beds_stay_unknown_and_are_warned_of(house):
@@ -48,14 +48,15 @@ def test_unknown_beds_stay_unknown_and_are_warned_of(house):
 
 @pytest.mark.parametrize("said", ["-999", "-99", "-9999.0", "N/A", "unknown", "-"])
 def test_what_files_write_for_unknown(house, said):
-    plan = plan_of(f"name,category,beds\nAlpha,General,{said}\n".encode(), {}, today=TODAY)
+    plan = plan_of(f"name,category,beds\nAlpha,General,{said}\nBeta,General,40\n".encode(), {}, today=TODAY)
     assert plan.created[0].units is None
     assert len(plan.warned) == 1
 
 
-def test_a_negative_count_that_is_no_sign_for_unknown_is_refused(house):
+def test_a_negative_count_that_is_no_sign_for_unknown_is_left_out(house):
     plan = plan_of(b"name,category,beds\nAlpha,General,-5\n", {}, today=TODAY)
-    assert [(refused.row, refused.field) for refused in plan.refused] == [(2, "units")]
+    assert [(fault.row, fault.field, fault.is_left_out) for fault in plan.warned] == [(2, "units", True)]
+    assert plan.created[0].units is None
 
 
 def test_columns_are_named_by_hand_and_the_map_serves_the_next_file(app, house):
@@ -71,7 +72,7 @@ def test_columns_are_named_by_hand_and_the_map_serves_the_next_file(app, house):
     text = client.get(at).text
     assert "Alpha Hospital" in text
     assert has(text, "warned")
-    assert client.post(f"{at}/apply").status_code == 303
+    assert client.post(at).status_code == 303
     second = send(client, HOSPITALS.replace("Alpha", "Delta")).location
     assert "Delta Hospital" in client.get(second).text
 
@@ -80,15 +81,15 @@ def test_what_is_left_out_stays_out_and_days_and_figures_are_read_as_chosen(app,
     client = app.test_client().as_user(house, "staff")
     at = send(client, "Name,Type,Country,Joined,Beds\nAlpha,Clinic,Spain,01/07/2021,1.000\n").location
     assert has(client.get(at), "unclear")
-    told = client.post(f"{at}/apply").text
-    assert ("01/07/2021" in text_in(told, "refused"), "Joined on" in told, "joined_on" in told) == (True, True, False)
+    assert has(client.post(at), "unclear")
+    assert db.session.scalars(select(Member)).all() == []
     said = {
         "heading": ["Name", "Type", "Country", "Joined", "Beds"],
         "field": ["name", "category", "", "joined_on", "units"],
     }
     assert client.post(f"{at}/columns", data=said | {"date_order": "dmy", "decimal": ","}).status_code == 303
     assert 'value="dmy" selected' in client.get(f"{at}/columns").text
-    client.post(f"{at}/apply")
+    client.post(at)
     (member,) = db.session.scalars(select(Member))
     assert (member.joined_on, member.country) == (date(2021, 7, 1), "")
     assert db.session.scalars(select(UnitReport.units)).all() == [1000]
@@ -112,16 +113,10 @@ def test_a_long_file_is_the_workers_and_is_all_or_nothing(app, house):
     client = app.test_client().as_user(house, "staff")
     rows = "".join(f"Hospital {n},General\n" for n in range(2500))
     at = send(client, "name,category\n" + rows).location
-    assert client.post(f"{at}/apply").status_code == 303
+    assert client.post(at).status_code == 303
     assert has(client.get(at), "running")
-    assert client.post(f"{at}/apply").status_code == 422
+    assert client.post(at).status_code == 422
     assert run_due() == 1
     db.session.expire_all()
     assert db.session.scalar(select(func.count()).select_from(Member)) == 2500
     assert db.session.scalar(select(ImportRun.created)) == 2500
-
-
-def test_a_column_of_fees_is_explained_where_it_is_left_out(app, house):
-    staff = app.test_client().as_user(factories.staff())
-    assert has(staff.get(send(staff, "Name;Annual fee\nAlder Clinic;2400").location), "dues-column")
-    assert not has(staff.get(send(staff, "Name;Colour\nAlder Clinic;green").location), "dues-column")

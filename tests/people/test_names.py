@@ -46,7 +46,7 @@ def client(lite_app, at_d):
 
 
 def upload(client, content):
-    return client.post("/members/imports", data={"file": (io.BytesIO(content), "list.csv")}).location
+    return client.post("/move-in/tables/members", data={"file": (io.BytesIO(content), "list.csv")}).location
 
 
 @pytest.mark.parametrize(
@@ -61,7 +61,7 @@ def upload(client, content):
 def test_a_list_is_read_in_the_encoding_of_the_country(client, zone, encoding, name):
     db.session.execute(update(Cluster).values(zone=zone))
     db.session.commit()
-    client.post(upload(client, f"Name;Category;Joined\n{name};Hospital;01.03.2020\n".encode(encoding)) + "/apply")
+    client.post(upload(client, f"Name;Category;Joined\n{name};Hospital;01.03.2020\n".encode(encoding)))
     assert db.session.scalars(select(Member.name)).all() == [name]
 
 
@@ -71,15 +71,15 @@ def test_another_encoding_is_chosen_under_columns_also_where_it_changes_the_head
     said = {"heading": ["Üye adý", "Category"], "field": ["name", "category"]}
     assert client.post(f"{at}/columns", data=said | {"encoding": "utf-8"}).status_code == 422
     assert client.post(f"{at}/columns", data=said | {"encoding": "cp1254"}).status_code == 303
-    client.post(f"{at}/apply")
+    client.post(at)
     assert db.session.scalars(select(Member.name)).all() == ["Barış Tıp"]
 
 
 def test_refused_rows_stay_on_the_page_of_their_import(client):
-    at = upload(client, b"Name,Category,Joined\nAlder,Clinic,2020-01-01\nBirch,Clinic,someday\n")
-    client.post(f"{at}/apply", data={"skip_refused": "y"})
+    at = upload(client, b"Name,Category,Joined\nAlder,Clinic,2020-01-01\nBirch,,2020-01-01\n")
+    client.post(at, data={"skip_faulty": "y"})
     assert db.session.scalars(select(Member.name)).all() == ["Alder"]
-    assert "someday" in client.get(at).text.partition('id="refused"')[2]
+    assert "needs a category" in client.get(at).text.partition('id="faults"')[2]
 
 
 @pytest.mark.parametrize(

@@ -75,9 +75,10 @@ def test_who_is_no_member_any_more_comes_in_with_the_day_it_left_or_not_at_all(s
 
 
 @pytest.mark.parametrize(("joined", "fits"), [("01.03.0026", False), ("15.03.2062", False), ("15.03.1921", True)])
-def test_a_year_that_cannot_be_meant_is_refused_with_its_row(joined, fits):
+def test_a_year_that_cannot_be_meant_is_left_out(joined, fits):
     found = plan(f"Name,Type,Member since\nLakeside Clinic,Clinic,{joined}\n")
-    assert refused(found) == ([] if fits else [(2, "joined_on")])
+    assert [fault.field for fault in found.warned] == ([] if fits else ["joined_on"])
+    assert ("joined_on" in found.created[0].values) is fits
 
 
 def test_a_sum_is_left_out_with_a_word():
@@ -96,6 +97,6 @@ def test_the_kind_of_a_member_is_its_category_in_german_too():
 def test_a_figure_may_say_what_it_counts():
     rows = ("Alpha,Clinic,45", "Beta,Clinic,1.210 beds", "Gamma,Clinic,60", "Delta,Hotel,80 rooms", "Eta,Hotel,about 9")
     found = plan("\n".join(["Name,Type,Size", *rows]), given={"Size": "units"})
-    assert [one.units for one in found.created] == [(2026, 45), (2026, 1210), (2026, 60), (2026, 80)]
+    assert [one.units for one in found.created] == [(2026, 45), (2026, 1210), (2026, 60), (2026, 80), None]
     assert found.counting == {"CLINIC": "beds", "HOTEL": "rooms"}
-    assert refused(found) == [(6, "units")]
+    assert [(fault.row, fault.field) for fault in found.warned] == [(6, "units")]

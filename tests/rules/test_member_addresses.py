@@ -98,4 +98,5 @@ def test_an_import_says_what_will_not_take_effect(text, stored, warned):
 @pytest.mark.parametrize("cell", ["no", "Nein", "FALSE", "yes"])
 def test_a_yes_or_no_exempts_nobody(cell):
     found = plan(f"Name,Reason for tax exemption\nLake,{cell}\n")
-    assert [fault.field for fault in found.refused] == ["tax_exemption"]
+    assert [fault.field for fault in found.warned if fault.is_left_out] == ["tax_exemption"]
+    assert found.created[0].values == {"name": "Lake"}

@@ -244,7 +244,7 @@ def steps(client):
 
 def test_home_of_an_empty_cluster_says_what_to_do_next(petra):
     first = steps(petra)
-    assert (len(first), first[0], first[-1]) == (7, "/members/imports", "/settings/holidays")
+    assert (len(first), first[0], first[-1]) == (7, "/move-in/tables/members", "/settings/holidays")
     for step in ("holidays", "tariff", "departments"):
         assert petra.post(f"/set-up/{step}/skip").status_code == 303
     assert petra.post("/set-up/members/skip").status_code == 404

@@ -12,7 +12,7 @@ from govern import config
 from govern.database import sqlite
 from govern.finance.banking.actions.accounts import add_account
 from govern.kernel.writing import MEGABYTE
-from govern.people.members.routes import importing
+from govern.moving_in.importers import members
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.jobs.actions.queue import run_chains
@@ -79,9 +79,9 @@ def room(lite_app, at_d, monkeypatch):
 @pytest.mark.parametrize(
     ("address", "content", "confirm"),
     [
-        ("/members/imports", MEMBERS, "apply"),
-        ("/bank/past-payments", PAYMENTS, "record"),
-        ("/bank/imports", STATEMENT, "confirm"),
+        ("/move-in/tables/members", MEMBERS, ""),
+        ("/move-in/tables/payments", PAYMENTS, ""),
+        ("/bank/imports", STATEMENT, "/confirm"),
     ],
 )
 def test_ballots_are_counted_while_an_import_is_read_mapped_and_confirmed(room, address, content, confirm):
@@ -89,13 +89,13 @@ def test_ballots_are_counted_while_an_import_is_read_mapped_and_confirmed(room, 
     run = room.post(address, content).location
     twice = {"heading": ["a", "b"], "field": ["name", "name"]}
     assert room.beside_ballots(lambda: room.staff.post(f"{run}/columns", data=twice)).status_code == 422
-    assert room.post(f"{run}/{confirm}").status_code == 303
+    assert room.post(f"{run}{confirm}").status_code == 303
 
 
 def test_ballots_are_counted_while_the_worker_reads_a_long_list(room, monkeypatch):
-    monkeypatch.setattr(importing, "MOST_AT_ONCE", 0)
+    monkeypatch.setattr(members, "MOST_AT_ONCE", 0)
     room.slow_down(TABLE)
-    room.post(f"{room.post('/members/imports', MEMBERS).location}/apply")
+    room.post(room.post("/move-in/tables/members", MEMBERS).location)
     assert "Sorriso" not in room.staff.get("/members/").text
     room.beside_ballots(run_chains)
     assert "Sorriso" in room.staff.get("/members/").text
@@ -128,5 +128,5 @@ def test_form_list_and_refusal_state_the_same_sizes(room):
     add_papers(room.clerk, find_place("motion", room.motion), [Upload("long.txt", b"word " * (5 * MEGABYTE))])
     assert "TXT, 25.0 MB" in room.staff.get(address).text
     announced = {"CONTENT_LENGTH": str(9 * MEGABYTE)}
-    answer = room.staff.post("/members/imports", data={"title": "x"}, environ_overrides=announced)
-    assert ("up to 8 MB" in room.staff.get("/members/imports").text, "up to 8 MB" in answer.text) == (True, True)
+    answer = room.staff.post("/move-in/tables/members", data={"title": "x"}, environ_overrides=announced)
+    assert ("up to 8 MB" in room.staff.get("/move-in/tables/members").text, "up to 8 MB" in answer.text) == (True, True)

@@ -417,7 +417,6 @@ OFFERED = {
         "/bank/lines/2",
         "/bank/lines/2/correct",
     ),
-    "banking.past_imports": ("/bank/past-payments/{recorded_past}", "/bank/past-payments/{recorded_past}/undo"),
     "bodies.renew elections.seats moving_in.board": ("/people/50", "/people/terms/109/dates"),
     "circulars.new": ("/messages/{circular}", "/messages/new?corrects={circular}"),
     "cluster.import_holidays": ("/settings/holidays", "/settings/holidays/1/remove"),
@@ -456,7 +455,6 @@ OFFERED = {
         "/votes/{running_vote}/withdraw",
     ),
     "members.assign_class": ("/members/4", "/members/4/class"),
-    "members.imports": ("/members/imports/{written_import}", "/members/imports/{written_import}/undo"),
     "moving_in.minutes": ("/meetings/old-minutes", "/meetings/old-minutes/{old_minutes}"),
     "moving_in.table": (
         "/move-in/imports/{waiting_table}",

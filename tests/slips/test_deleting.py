@@ -27,8 +27,8 @@ REASON = {"reason": "Entered twice"}
 
 def import_members(secretary, *names):
     content = "\n".join(["Name,Category,Units", *[f"{name},HOS,5" for name in names]]).encode()
-    address = secretary.post("/members/imports", data={"file": (io.BytesIO(content), "list.csv")}).location
-    assert secretary.post(f"{address}/apply").status_code == 303
+    address = secretary.post("/move-in/tables/members", data={"file": (io.BytesIO(content), "list.csv")}).location
+    assert secretary.post(address).status_code == 303
     return address
 
 

@@ -49,11 +49,11 @@ def test_a_post_that_did_not_come_from_the_page_is_asked_too(secretary):
 
 @pytest.mark.parametrize("most_at_once", [2000, 1], ids=["at once", "by the worker"])
 def test_the_import_leaves_out_what_is_ticked(secretary, monkeypatch, most_at_once):
-    monkeypatch.setattr("govern.people.members.routes.importing.MOST_AT_ONCE", most_at_once)
-    address = secretary.post("/members/imports", data={"file": (io.BytesIO(LIST), "list.csv")}).location
+    monkeypatch.setattr("govern.moving_in.importers.members.MOST_AT_ONCE", most_at_once)
+    address = secretary.post("/move-in/tables/members", data={"file": (io.BytesIO(LIST), "list.csv")}).location
     preview = secretary.get(address)
     assert "Lakeside Clinic (M001) has the same street." in preview.text
-    form = form_to(preview, f"{address}/apply")
+    form = form_to(preview, address)
     assert {box.get("value"): box.checked for box in form.inputs["leave_out"]} == {"3": True, "4": False}
     save(secretary, form)
     mails_after_work()

@@ -55,8 +55,8 @@ def test_a_name_cannot_turn_the_words_after_it(petra):
     typed = {"name": "Grand\u202e Hotel", "code": "M01", "category": category.code}
     assert post_seen(petra, f"/members/{key}/edit", typed).status_code == 303
     table = "Name,Category\nQuay\u2067 Clinic,Hospitals\n".encode()
-    run = petra.post("/members/imports", data={"file": (BytesIO(table), "members.csv"), "mapping": ""}).location
-    assert petra.post(f"{run}/apply").status_code == 303
+    run = petra.post("/move-in/tables/members", data={"file": (BytesIO(table), "members.csv"), "mapping": ""}).location
+    assert petra.post(run).status_code == 303
     assert set(db.session.scalars(select(factories.Member.name))) == {"Grand Hotel", "Quay Clinic"}
 
 

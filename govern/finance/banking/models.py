@@ -1,6 +1,8 @@
 """Bank accounts, imported statements, their movements and lines, and what these were booked as."""
 
+import json
 from datetime import date, datetime
+from typing import Any
 
 from sqlalchemy import BigInteger, ForeignKey, Index, LargeBinary, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column, relationship
@@ -201,6 +203,18 @@ class PastImport(Model):
     payments: Mapped[int] = mapped_column(default=0)
     refused_rows: Mapped[str] = mapped_column(default="[]", server_default="[]")
     undone_at: Mapped[datetime | None] = mapped_column(Instant)
+
+    @property
+    def given(self) -> dict[str, Any]:
+        return dict(json.loads(self.mapping))
+
+    @property
+    def imported_at(self) -> datetime | None:
+        return self.recorded_at
+
+    @property
+    def row_count(self) -> int:
+        return self.payments
 
 
 @certified()

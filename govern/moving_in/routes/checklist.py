@@ -49,7 +49,7 @@ def list_steps() -> list[Step]:
     imported = count_imported()
     recorded, waiting = count_earlier()
     hint = _("This includes voting representatives and former members.")
-    steps = [Step(_("Members"), hint, url_for("members.imports"), len(list_roll(today)))]
+    steps = [Step(_("Members"), hint, url_for("moving_in.table", kind_id="members"), len(list_roll(today)))]
     # Before the opening balances, because a debt without a number of its own gets the next one.
     hint = _("Continue numbering from your last invoice and your last decision.")
     href = url_for("overview.numbering", moving_in=1)

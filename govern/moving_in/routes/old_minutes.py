@@ -11,6 +11,7 @@ from govern.meetings.forms.old_minutes import MEANINGS
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.old_minutes import Readers
 from govern.moving_in.forms import minutes_form
+from govern.moving_in.importers.base import ALL_REMOVED, UNLESS_USED
 from govern.moving_in.kinds import minutes as kind
 from govern.moving_in.models import TableImport
 from govern.moving_in.queries import list_imported
@@ -84,7 +85,10 @@ def undo_minutes(upload: TableImport) -> Response:
     form = PlainForm()
     if submitted(form, lambda: kind.undo_minutes(actor(), upload), _("The import has been undone.")):
         return redirect(url_for(".minutes"), code=303)
-    return page("moving_in/undo.html", form=form, run=upload, text="", crumbs=_crumbs(), back=url_for(".minutes"))
+    paragraphs = [ALL_REMOVED, UNLESS_USED]
+    return page(
+        "moving_in/undo.html", form=form, run=upload, paragraphs=paragraphs, crumbs=_crumbs(), back=url_for(".minutes")
+    )
 
 
 def _crumbs() -> list[tuple[str, str]]:

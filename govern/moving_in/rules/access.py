@@ -20,5 +20,5 @@ def may_move_in(actor: Actor, *_objects: object) -> bool:
 
 
 def may_import_table(actor: Actor, table: Guarded) -> bool:
-    """The secretariat may import tables from before Govern, and undo an import."""
+    """The secretariat may import members, past payments and other tables, and undo an import."""
     return table.may_import(actor)

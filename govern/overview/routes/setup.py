@@ -1,6 +1,6 @@
 """The card on Home that tells whoever keeps the settings what a new installation needs next."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
@@ -38,6 +38,7 @@ class Way(NamedTuple):
     why: Callable[[], str] | None
     endpoint: str
     icon: str
+    values: Mapping[str, Any] = frozendict()
 
 
 WAYS = {
@@ -64,8 +65,9 @@ WAYS = {
     SetupStep.MEMBERS: Way(
         lambda: _("Add members"),
         lambda: _("from a CSV, Excel or ODS file, or one by one"),
-        "members.imports",
+        "moving_in.table",
         "upload",
+        {"kind_id": "members"},
     ),
     SetupStep.PEOPLE: Way(
         lambda: _("Invite voting representatives"),
@@ -216,7 +218,7 @@ def _row_of(state: StepState) -> SetupRow:
     return SetupRow(
         title=title,
         sub=_left(state) or (way.why() if way.why else ""),
-        href=url_for(endpoint),
+        href=url_for(endpoint, **way.values),
         icon=way.icon,
         skip=skip,
     )

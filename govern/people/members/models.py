@@ -1,6 +1,8 @@
 """The tables of members: the register itself, changes of membership, applications, and imports."""
 
+import json
 from datetime import date, datetime
+from typing import Any
 
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, Integer, LargeBinary, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column, relationship
@@ -465,6 +467,18 @@ class ImportRun(Model):
     fees: Mapped[str] = mapped_column(default="{}", server_default="{}")
     applied_at: Mapped[datetime | None] = mapped_column(Instant)
     undone_at: Mapped[datetime | None] = mapped_column(Instant)
+
+    @property
+    def given(self) -> dict[str, Any]:
+        return dict(json.loads(self.mapping))
+
+    @property
+    def imported_at(self) -> datetime | None:
+        return self.applied_at
+
+    @property
+    def row_count(self) -> int:
+        return self.created + self.changed
 
 
 class ImportChange(Model):

@@ -73,8 +73,8 @@ from tests.arch.access_table._spending import spending
 from tests.support.paper import enter_tariff_unnumbered
 from tests.support.reviews import ask_question
 
-PAID = b"member,date,amount\nM01,2026-11-02,%d.00\n"
-CSV = b"name,code,category,contact\nDoor Keepers,D%d,Doors %d,Ana Door\n"
+PAID = b"member,date,amount\nM01,2026-11-02,2.00\n"
+CSV = b"name,code,category,contact\nDoor Keepers,D2,Doors 2,Ana Door\n"
 
 
 def _staff():
@@ -128,10 +128,8 @@ def make_objects():
     ).first()
     profile = db.session.scalars(select(RuleProfile).order_by(RuleProfile.id.desc())).first()
     motion = draft_motion(staff, title="A door", text="It opens.", mover="Board", subjects=[])
-    runs = [upload_import(staff, file_name=f"doors{n}.csv", content=CSV % (n, n), given={}, today=day) for n in (1, 2)]
-    apply_import(staff, runs[1], today=day)
-    paid = [upload_past(staff, file_name="paid.csv", content=PAID % n) for n in (1, 2)]
-    record_past(staff, paid[1], today=day)
+    apply_import(staff, upload_import(staff, file_name="doors.csv", content=CSV, given={}, today=day), today=day)
+    record_past(staff, upload_past(staff, file_name="paid.csv", content=PAID), today=day)
     tasks = [assign_task(staff, title="Open the door", due_on=day, member_id=delegate.member_id) for _ in range(2)]
     complete_task(staff, tasks[1])
     owner = Owner(member_id=delegate.member_id)
@@ -168,11 +166,7 @@ def make_objects():
         "decided": add_decided(
             staff, list_items(3)[0], DecidedDraft(StatedResult(StatedOutcome.UNANIMOUS), "It opens.")
         ),
-        "waiting_import": runs[0],
-        "written_import": runs[1],
         "contact": db.session.scalars(select(Contact)).one(),
-        "waiting_past": paid[0],
-        "recorded_past": paid[1],
         "open_task": tasks[0],
         "done_task": tasks[1],
         "goal": goal,

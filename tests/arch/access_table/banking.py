@@ -9,18 +9,9 @@ KEPT = (
     "close_account",
     "edit_account",
     "delete_account",
-    "past_imports",
 )
 MATCHED = ("upload", "columns", "confirm", "directions", "discard", "book_certain", "aside", "book_form")
 READ = ("queue", "booked", "next_line", "line")
-WAITING, RECORDED = {"run_id": "@waiting_past"}, {"run_id": "@recorded_past"}
-PAST = {
-    "show_past": WAITING,
-    "past_columns": WAITING,
-    "record_past": WAITING,
-    "discard_past": WAITING,
-    "undo_past": RECORDED,
-}
 TABLE = {
     "banking.index": ("may_read_bank", READERS),
     "banking.split_account": ("may_manage_books", {"secretariat", "treasurer"}),
@@ -29,5 +20,4 @@ TABLE = {
     **{f"banking.{name}": ("may_read_bank", READERS) for name in READ},
     **{f"banking.{name}": ("may_match_bank", {"secretariat", "treasurer"}) for name in MATCHED},
     **{f"banking.{name}": ("may_manage_bank", STAFF) for name in KEPT},
-    **{f"banking.{name}": ("may_manage_bank", STAFF, keys) for name, keys in PAST.items()},
 }

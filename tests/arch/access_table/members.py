@@ -38,9 +38,7 @@ KEPT = (
     "edit_minimum",
     "new_college",
     "edit_college",
-    "imports",
     "invitations",
-    "columns",
     "renew_licence",
     "licences",
     "applications",
@@ -70,7 +68,6 @@ APPLY, LINK = (
     "public: Anybody may apply for membership",
     "public: Whoever holds the link of an application may follow it, and appeal",
 )
-WAITING, WRITTEN = {"run_id": "@waiting_import"}, {"run_id": "@written_import"}
 OWN = {"member_id": "@own_member"}
 TABLE = {
     "members.index": ("may_read_members", EVERYBODY),
@@ -88,9 +85,7 @@ TABLE = {
     "members.deputy": ("may_name_deputy", {"delegate"}, OWN),
     "members.end_deputy": ("may_end_deputy", {"delegate"}, OWN | {"appointment_id": "@deputy"}),
     **{f"members.{name}": ("may_manage_members", STAFF) for name in KEPT},
-    **{f"members.{name}": ("may_manage_members", STAFF, WAITING) for name in ("show_import", "apply", "discard")},
     "members.edit_person": ("may_manage_personal_data", STAFF),
     "members.edit_contact": ("may_manage_personal_data", STAFF, {"contact_id": "@contact"}),
     "members.remove_person": ("may_manage_members", STAFF, {"contact_id": "@contact"}),
-    "members.undo": ("may_manage_members", STAFF, WRITTEN),
 }

@@ -1,6 +1,5 @@
 """Recording past payments from a table, all of it or nothing; taken back as a whole."""
 
-import json
 from collections.abc import Mapping
 from datetime import date
 
@@ -92,7 +91,7 @@ def record_past(actor: Actor, run: PastImport, *, today: date, skip_refused: boo
     Raise InputError with one fault for each refused row, unless ``skip_refused`` is set. ``into`` is the ledger account
     of the money, by default the one that invoices name.
     """
-    given = json.loads(run.mapping)
+    given = run.given
     sheet = read_sheet(waiting_file(run), understood, written_here(given))
     start_writing()
     lock_accounts()

@@ -1,17 +1,16 @@
-"""The forms for bank accounts, their files and past payments."""
+"""The forms for bank accounts and their files."""
 
 from collections.abc import Iterable, Sequence
 from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf.file import FileField, FileRequired, MultipleFileField
+from flask_wtf.file import FileRequired, MultipleFileField
 from wtforms import BooleanField, RadioField, SelectField, StringField
 from wtforms.validators import InputRequired, Length
 
 from govern.bankfiles.model import Question
 from govern.finance.banking.models import BankAccount
-from govern.finance.ledger.forms.books import MoneyAccountField
 from govern.finance.ledger.queries.chart import account_label
 from govern.web.base_form import FlaskForm
 from govern.web.choices import SelectChoice
@@ -57,18 +56,6 @@ BANK_FIELDS = {
     "bank_reference": _l("Bank reference"),
     "mandate": _l("Mandate"),
 }
-PAST_FIELDS = {
-    "member": _l("Member code"),
-    "invoice": _l("Invoice number"),
-    "date": _l("Date"),
-    "amount": _l("Amount"),
-    "currency": _l("Currency"),
-    "reference": _l("Reference"),
-}
-
-
-class PastForm(FlaskForm):
-    file = FileField(_l("File"), [FileRequired(_l("Choose a CSV, Excel or ODS file."))])
 
 
 class ImportForm(FlaskForm):
@@ -88,11 +75,6 @@ def directions_form(questions: Sequence[Question], **options: Any) -> FlaskForm:
         )
     form_class: type[FlaskForm] = type("DirectionsForm", (FlaskForm,), fields)
     return form_class(**options)
-
-
-class RecordForm(FlaskForm):
-    account = MoneyAccountField(_l("Paid into"))
-    skip_refused = BooleanField(_l("Continue without the rows that have errors"))
 
 
 class NameForm(EditForm):

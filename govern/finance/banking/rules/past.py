@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from hashlib import sha256
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypedDict
 
 from govern.bankfiles.cells import decimal_of, figure_of, minor_of
 from govern.bankfiles.currencies import same_currency
@@ -22,8 +22,12 @@ from govern.words import words_of
 
 HEADINGS = words_of("payments")
 understood = understood_by(HEADINGS)
-Refusal = dict[str, object]
-"""{"row", "field", "why"}"""
+
+
+class Refusal(TypedDict):
+    row: int
+    field: str
+    why: str
 
 
 class Values(NamedTuple):

@@ -1,6 +1,5 @@
 """Import members from a file: it is uploaded and checked first, and then written as a whole."""
 
-import json
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict
 from datetime import date
@@ -86,7 +85,7 @@ def _waiting(run: ImportRun) -> bytes:
 
 def read_import(run: ImportRun) -> Sheet:
     """Return the table of an uploaded file; RuleBrokenError once it is applied or discarded."""
-    return read_sheet(_waiting(run), understood, written_here(json.loads(run.mapping)))
+    return read_sheet(_waiting(run), understood, written_here(run.given))
 
 
 def apply_import(
@@ -108,7 +107,7 @@ def _apply(  # noqa: PLR0913 - the file, and the answers to its preview
     # The file was read without the lock, so somebody else may have applied or discarded it meanwhile.
     db.session.refresh(run, with_for_update=True)
     _waiting(run)
-    plan = plan_for(sheet, json.loads(run.mapping), today=today, leave_out=leave_out)
+    plan = plan_for(sheet, run.given, today=today, leave_out=leave_out)
     if plan.refused and not skip_refused:
         faults = [
             _("row %(row)s, %(field)s: %(why)s", row=fault.row, field=fault.field, why=fault.why)

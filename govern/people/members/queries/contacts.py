@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from itertools import groupby
 from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, and_, exists, func, or_, select
@@ -16,7 +17,7 @@ from govern.kernel.texts import fold
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.validity import stands_on
 from govern.people.members.models import Contact, ImportRun, Member
-from govern.people.members.rules.persons import Person, new_people
+from govern.people.members.rules.persons import Person, new_people, with_delegate
 from govern.people.members.rules.status import GONE
 from govern.services.cluster.queries import today_here
 
@@ -89,16 +90,14 @@ def list_invitees(on: date) -> list[Invitee]:
     if not contacts:
         return []
     appointed, delegate_names = _appointed_people(on)
-    with_delegate = set(delegate_names) | {contact.member_id for contact in contacts if contact.role is Role.DELEGATE}
+    people: list[Person] = []
+    for member_id, of_member in groupby(contacts, key=lambda contact: contact.member_id):
+        named = [Person(contact.name, contact.email, contact.phone, contact.role) for contact in of_member]
+        people += named if member_id in delegate_names else with_delegate(named)
 
     invitees = []
-    for contact in contacts:
-        role = contact.role
-        # So that every member can vote, its first contact person becomes the delegate where nobody else is.
-        if role is None and contact.member_id not in with_delegate:
-            role = Role.DELEGATE
-            with_delegate.add(contact.member_id)
-        person = Person(name=contact.name, email=contact.email, phone=contact.phone, role=role)
+    for contact, person in zip(contacts, people, strict=True):
+        role = person.role
         if role is None or not new_people([person], appointed.get(contact.member_id, ())):
             continue
         present_delegate = ""

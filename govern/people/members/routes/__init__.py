@@ -8,7 +8,6 @@ from govern.people.members.routes import (
     contacts,
     deletions,
     deputies,
-    importing,
     licence_pages,
     member_list,
     member_page,

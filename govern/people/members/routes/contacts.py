@@ -1,5 +1,7 @@
 """Invite the people whom a member list names, or forget one of them."""
 
+from collections.abc import Sequence
+
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
@@ -29,15 +31,7 @@ def invitations() -> Response:
     form = InvitationsForm()
     if form.validate_on_submit() and (outcome := attempt(form, lambda: _invite_chosen(form))):
         appointments, refusals = outcome
-        if appointments:
-            count = len({appointment.user_id for appointment in appointments})  # one person may have several roles
-            flash_message(
-                ngettext(
-                    "%(num)s person has been invited by email.", "%(num)s people have been invited by email.", count
-                )
-            )
-        for refusal in refusals:
-            flash_message(refusal, kind="warn")
+        flash_invited(appointments, refusals)
         if refusals:
             return redirect(url_for("members.invitations"), code=303)
         return to_next_step("people", url_for("people.index"))
@@ -46,7 +40,7 @@ def invitations() -> Response:
     if not form.is_submitted():
         if not invitees:
             return redirect(url_for("people.new"))
-        form.document.data = in_cluster_language(messages.gettext("Member list %(file)s", file=invitees[-1].file))
+        form.document.data = name_list_as_document(invitees[-1].file)
     # Somebody named as the delegate of a member that has one cannot be invited here: that takes a replacement.
     invitable = [invitee for invitee in invitees if not invitee.delegate]
     role_taken = [invitee for invitee in invitees if invitee.delegate]
@@ -60,6 +54,21 @@ def invitations() -> Response:
         role_names=ROLE_NAMES,
         sent=request.form,
     )
+
+
+def name_list_as_document(file_name: str) -> str:
+    """Return the appointment document of the people whom this list named."""
+    return in_cluster_language(messages.gettext("Member list %(file)s", file=file_name))
+
+
+def flash_invited(appointments: Sequence[Appointment], refusals: Sequence[str]) -> None:
+    if appointments:
+        count = len({appointment.user_id for appointment in appointments})  # one person may have several roles
+        flash_message(
+            ngettext("%(num)s person has been invited by email.", "%(num)s people have been invited by email.", count)
+        )
+    for refusal in refusals:
+        flash_message(refusal, kind="warn")
 
 
 def _invite_chosen(form: InvitationsForm) -> tuple[list[Appointment], list[str]]:

@@ -1,7 +1,7 @@
 """Read the cells of a member file.
 
-Nothing is guessed: what cannot be read with certainty is refused, with its field and the reason. An empty cell says
-nothing.
+Nothing is guessed: what cannot be read with certainty is returned as a fault, with its field and the reason. An
+empty cell says nothing.
 """
 
 import re

@@ -173,10 +173,11 @@ def names_code_column(given: Mapping[str, Any]) -> bool:
 def _field_for(heading: str, taken: set[str]) -> str | None:
     """Return the first field, of those not ``taken``, that this heading can mean."""
     key = key_of(heading)
+    spellings = {key, key.replace("e mail", "email"), key.replace("email", "e mail")}
     without_number = re.sub(r"^\d |(?<=\D) ?\d$", "", key)  # "Contact 2" is one more contact
     for name, headings in HEADINGS.items():
         if name in taken:
             continue
-        if key in headings or (name in PERSON_FIELDS and without_number in headings):
+        if not spellings.isdisjoint(headings) or (name in PERSON_FIELDS and without_number in headings):
             return name
     return None

@@ -115,10 +115,12 @@ def read_figures(cells: Sequence[Cell], counts: Sequence[CountColumn]) -> tuple[
             continue
         if figure is None:
             continue
-        for earlier in figures:
-            if is_same_count(earlier.label, figure.label):
-                faults.append(("units", _("there are two figures for %(what)s", what=figure.label)))
-        figures.append(figure)
+        rivals = [earlier for earlier in figures if is_same_count(earlier.label, figure.label)]
+        if rivals:
+            faults.append(("units", _("there are two figures for %(what)s", what=figure.label)))
+            figures.remove(rivals[0])  # either could be the right one
+        else:
+            figures.append(figure)
     return figures, faults
 
 

@@ -64,6 +64,8 @@ EARLIEST = 1850
 PLACE_FIELDS = ("address", "street", "postcode", "town")
 TEXT_FIELDS = ("website", "email", *PLACE_FIELDS, "country", "tax_number", "tax_exemption", "buyer_reference")
 MEMBER_FIELDS = ("name", "joined_on", *TEXT_FIELDS, *FLAGS)
+DECISIVE = frozenset({"name", "code", "category", "status", LEFT})
+"""The fields that say who a row means, and whether it is a member. A bad cell in any other is only left out."""
 FIGURES = "figures"
 """Among the values of a row: what it has in the columns of counts."""
 SOME_RENAMED = 4
@@ -74,11 +76,15 @@ NO_CATEGORY = _("Without category")
 
 @dataclass(frozen=True, slots=True)
 class RowFault:
-    """What is wrong with one field of a row: the reason of a refusal, or a warning."""
+    """What is wrong with one field of a row: the reason of a refusal, or a warning.
+
+    A warning that ``is_left_out`` tells of something in the file that will not be stored.
+    """
 
     row: int
     field: str
     why: str
+    is_left_out: bool = False
 
     def as_json(self) -> dict[str, Any]:
         return {"row": self.row, "field": self.field, "why": self.why}
@@ -140,6 +146,8 @@ class Plan:
     """Row of a member to be created -> the member, or the earlier row, that it is likely to repeat."""
     left_out: list[RowFault] = field(default_factory=list)
     """The rows that somebody has confirmed to be duplicates."""
+    names: dict[int, str] = field(default_factory=dict)
+    """Row -> the name of its member, or else its code."""
     needs_date_order: bool = False
     fees: dict[str, str] = field(default_factory=dict)
     """Code of a category -> the annual fee that the file gives all its new members."""
@@ -212,24 +220,33 @@ def plan_import(  # noqa: PLR0913 - the file, the register, and what was said ab
     plan.needs_date_order = not order and needs_order(dates)
     for line in sheet.left_out:
         why = _("'%(text)s' is left out: %(why)s", text=line.text, why=line.why)
-        plan.warned.append(RowFault(line.row, "name", why))
+        plan.warned.append(RowFault(line.row, "name", why, is_left_out=True))
 
     readable = []
+    bad_cells = {}
     for row, cells, people_cells in _rows_by_member(sheet, columns):
         member_cells = {name: cells[place] for name, place in columns.index.items() if name not in MANY}
         values, faults = understand(member_cells, order, given.get("decimal", ""))
-        values[FIGURES], unread = read_figures(cells, counts)
-        if faults or unread:
-            plan.refused.extend(RowFault(row, name, why) for name, why in (*faults, *unread))
+        plan.names[row] = values.get("name") or values.get("code", "")
+        faults += _take_impossible_joining(values, today)
+        # A date that could be two is no fault of its cell: the file's order has to be said, or all of them are lost.
+        decisive = DECISIVE | {JOINED} if plan.needs_date_order else DECISIVE
+        if refusals := [RowFault(row, name, why) for name, why in faults if name in decisive]:
+            plan.refused += refusals
             continue
+        values[FIGURES], unread = read_figures(cells, counts)
+        if any(name == "year" for name, _why in faults):
+            values[FIGURES] = []  # they would count for the wrong year
+        bad_cells[row] = [RowFault(row, name, why, is_left_out=True) for name, why in (*faults, *unread)]
         _join_street(values, columns)
         readable.append((row, cells, people_cells, values))
     planner.choose_counts([values for *_row, values in readable])
 
-    counted_categories = set()
-    blank_units = {}
+    without_figure = {}
     for row, cells, people_cells, values in readable:
-        planner.plan_row(row, values, people_cells)
+        if not planner.plan_row(row, values, people_cells):
+            continue
+        plan.warned += bad_cells[row]
         if JOINED in values and rough_day(cells[columns.index[JOINED]]):
             why = _(
                 "'%(value)s' does not specify a day; %(value2)s will be used",
@@ -237,18 +254,10 @@ def plan_import(  # noqa: PLR0913 - the file, the register, and what was said ab
                 value2=values[JOINED],
             )
             plan.warned.append(RowFault(row, JOINED, why))
-        category = key_of(values.get("category", ""))
-        if values[FIGURES]:
-            counted_categories.add(category)
-        elif counts:
-            said = next((str(cells[column.place]) for column in counts if cells[column.place]), "")
-            fault = RowFault(row, "units", _explain_unknown_units(said))
-            plan.warned.append(fault)
-            if not said:
-                blank_units[fault] = category
-    # A new category in which nobody has a figure counts nothing, as practices have no beds.
-    uncounted = {key_of(name) for name in plan.new_categories.values()} - counted_categories
-    plan.warned[:] = [fault for fault in plan.warned if blank_units.get(fault) not in uncounted]
+        is_named_already = any(fault.field in {"units", "year"} for fault in bad_cells[row])
+        if not values[FIGURES] and not is_named_already:
+            without_figure[row] = values
+    planner.warn_of_missing_figures(without_figure, [values for *_row, values in readable if values[FIGURES]])
     plan.refused.sort(key=lambda fault: fault.row)
     planner.refuse_mass_renaming()
     category_of_row = {
@@ -323,12 +332,13 @@ def _people_cells(cells: Sequence[Cell], columns: Columns) -> PersonCells:
     return tuple(people_cells)
 
 
-def _explain_unknown_units(cell: str) -> str:
-    if cell:
-        cause = _("'%(said)s' indicates that the figure is not known", said=cell)
-    else:
-        cause = _("no figure is given")
-    return _("%(told)s; it will remain unknown, so dues cannot be calculated until somebody declares it", told=cause)
+def _take_impossible_joining(values: dict[str, Any], today: date) -> list[tuple[str, str]]:
+    """Take a day on which nobody can have joined out of ``values``, and return it as (field, reason)."""
+    day = values.get(JOINED)
+    if day is None or EARLIEST <= day.year <= today.year + 1:
+        return []
+    del values[JOINED]
+    return [(JOINED, _("%(year)s is not a valid joining year. Check the date in the file", year=day.year))]
 
 
 class _RowRefusedError(Exception):
@@ -364,6 +374,7 @@ class _Planner:
         self.planned_rows: dict[tuple[str, str], int] = {}
         """("code" or "name", its value) -> the row that had it."""
         self.first_row_by_name: dict[str, int] = {}
+        self.known_by_row: dict[int, KnownMember] = {}
         self.default_category = ""
         self.has_several_counts = False
         self.category_units: dict[str, str] = {}
@@ -394,12 +405,11 @@ class _Planner:
         word = key_of(values.get("category", self.default_category))
         return self.category_by_word.get(word, word)
 
-    def plan_row(self, row: int, values: dict[str, Any], people_cells: Sequence[PersonCells]) -> None:
-        """Add one member's row to the plan, as a creation, a change or a refusal."""
+    def plan_row(self, row: int, values: dict[str, Any], people_cells: Sequence[PersonCells]) -> bool:
+        """Add one member's row to the plan, as a creation, a change or a refusal. Return whether it is accepted."""
         self._add_email(values, people_cells)
         try:
             self._check_identity(values)
-            self._check_joined(values)
             self._check_status(values)
             known = self._find_member(values)
             self._check_left(values, known)
@@ -407,7 +417,7 @@ class _Planner:
                 values = values | {"category": self._category_for_new_member()}
         except _RowRefusedError as refusal:
             self.plan.refused.append(RowFault(row, refusal.field, refusal.why))
-            return
+            return False
         for name in ("code", "name"):
             if name in values:
                 self.planned_rows[name, key_of(values[name])] = row
@@ -417,7 +427,25 @@ class _Planner:
         if known is None:
             self._plan_creation(row, values, people)
         else:
+            self.plan.names[row] = values.get("name", known.values["name"])
+            self.known_by_row[row] = known
             self._plan_change(row, values, people, known)
+        return True
+
+    def warn_of_missing_figures(
+        self, rows: Mapping[int, Mapping[str, Any]], with_figures: Sequence[Mapping[str, Any]]
+    ) -> None:
+        """Name those of ``rows`` that lack a figure which the file gives for others of their category.
+
+        A column that is empty for a whole category says nothing: practices have no beds, and a flat fee needs none.
+        """
+        counted = {self._category_of(values) for values in with_figures}
+        why = _("no figure is given. You only need one if the member's dues depend on it")
+        for row, values in rows.items():
+            known = self.known_by_row.get(row)
+            has_one = known is not None and values.get("year", self.today.year) in known.units
+            if self._category_of(values) in counted and LEFT not in values and not has_one:
+                self.plan.warned.append(RowFault(row, "units", why))
 
     def _add_email(self, values: dict[str, Any], people_cells: Sequence[PersonCells]) -> None:
         """Put the member's own e-mail addresses into ``values``, without the names and signs around them."""
@@ -444,7 +472,7 @@ class _Planner:
                 if column == EMAIL and "@" in text and text in stored:
                     values.pop(EMAIL, None)
                 why = _("'%(text)s' is not an email address; it will be left out", text=text)
-                self.plan.warned.append(RowFault(row, column, why))
+                self.plan.warned.append(RowFault(row, column, why, is_left_out=True))
 
     def _check_identity(self, values: Mapping[str, Any]) -> None:
         """Refuse a row that names no member, or one that an earlier row has named."""
@@ -456,12 +484,6 @@ class _Planner:
         if earlier_row is not None:
             why = _("'%(value)s' is already in row %(first)s", value=values[name], first=earlier_row)
             raise _RowRefusedError(name, why)
-
-    def _check_joined(self, values: Mapping[str, Any]) -> None:
-        day = values.get(JOINED)
-        if day is not None and not EARLIEST <= day.year <= self.today.year + 1:
-            why = _("%(year)s is not a valid joining year. Check the date in the file", year=day.year)
-            raise _RowRefusedError(JOINED, why)
 
     def _check_status(self, values: Mapping[str, Any]) -> None:
         """Refuse an applicant, and a former member without the day it left. Either would become an active member."""
@@ -712,7 +734,7 @@ class _Planner:
                     figure=value,
                     code=category,
                 )
-                self.plan.warned.append(RowFault(row, "units", why))
+                self.plan.warned.append(RowFault(row, "units", why, is_left_out=True))
                 continue
             if value != figure.value:
                 self.plan.warned.append(RowFault(row, "units", _("rounded to %(figure)s", figure=value)))

@@ -180,6 +180,21 @@ def people_in(cells: PersonCells) -> list[Person]:
     return [person if is_email(person.email) else replace(person, email="") for person in people]
 
 
+def with_delegate(people: Sequence[Person]) -> list[Person]:
+    """Return a member's people as they are invited: so that it can vote, its first contact person is the delegate.
+
+    That holds only where nobody else is.
+    """
+    invited = list(people)
+    if any(person.role is Role.DELEGATE for person in people):
+        return invited
+    for position, person in enumerate(people):
+        if person.name and person.role is None:
+            invited[position] = replace(person, role=Role.DELEGATE)
+            break
+    return invited
+
+
 def cells_of_holders(people: Sequence[Person]) -> dict[str, str]:
     """Write a member's people as the cells of its row in a member list. This is the inverse of ``people_in``."""
     delegates = [person for person in people if person.role is Role.DELEGATE]
