@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, Self
 
 from flask import request
 from flask_babel import gettext as _
@@ -12,7 +12,8 @@ from wtforms.form import BaseForm
 from wtforms.validators import InputRequired, Length, Optional, Regexp, ValidationError
 
 from govern.kernel.actor import Actor
-from govern.people.accounts.models import User
+from govern.people.accounts.actions.mails import appointment_text
+from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.mailboxes import find_person, is_usable_address, list_people_at
 from govern.people.accounts.queries.people import acts_for, list_held
 from govern.people.accounts.rules.appointments import ENDINGS
@@ -108,11 +109,23 @@ class AddressForm(FlaskForm):
     email = StringField(_l("New email address"), [Required(), an_email])
 
 
-class AcceptForm(FlaskForm):
-    name = StringField(_l("Your name"), [Required(), Length(max=LONGEST_NAME)])
-    password = PasswordField(_l("Password"))
+class AlsoForm(FlaskForm):
+    """The other roles that wait for a person who accepts one."""
+
     # The action takes only the person's own appointments from it.
     also = CheckboxList(_l("Also accept these roles"), coerce=int, validate_choice=False)
+
+    def offer(self, appointments: Sequence[Appointment]) -> Self:
+        """Name these, each ticked until the form is sent."""
+        self.also.offer({str(appointment.id): appointment_text(appointment) for appointment in appointments})
+        if not self.is_submitted():
+            self.also.data = [appointment.id for appointment in appointments]
+        return self
+
+
+class AcceptForm(AlsoForm):
+    name = StringField(_l("Your name"), [Required(), Length(max=LONGEST_NAME)])
+    password = PasswordField(_l("Password"))
 
 
 class WhoseForm(FlaskForm):

@@ -32,7 +32,10 @@ def tell_chair(actor: Actor, seat: Seat, what: str) -> None:
 def tell_of_treasurer(actor: Actor, seat: Seat) -> None:
     """Email the body and the secretariat that a seat carries the role of treasurer, or no longer does."""
     carries = Fact(_("Carries the role of treasurer"), _("Yes") if seat.carries_treasurer else _("No"))
-    _send(actor, _list_readers(seat), seat, _("Seat changed"), [_held_by(seat), carries])
+    # A holder who has yet to accept reads it on that page.
+    invited = [user for held, user in list_seat_holders([seat.id], today_here()) if held.awaits]
+    readers = [reader for reader in _list_readers(seat) if reader not in invited]
+    _send(actor, readers, seat, _("Seat changed"), [_held_by(seat), carries])
 
 
 def _list_readers(seat: Seat) -> list[User]:

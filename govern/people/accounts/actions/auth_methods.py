@@ -12,7 +12,7 @@ from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.identity import rename
 from govern.people.accounts.actions.login import end_links, end_sessions
 from govern.people.accounts.models import RecoveryCode, Rescue, User
-from govern.people.accounts.rules.sign_in import RECOVERY_CODES
+from govern.people.accounts.rules.sign_in import INVITATION, RECOVERY_CODES
 from govern.services.audit.actions import record
 
 
@@ -42,6 +42,8 @@ def start_second_step(actor: Actor, user: User, *, secret: str, code: str) -> li
     user.totp_secret = secret
     user.totp_last_step = step
     db.session.flush()
+    # An invitation would accept roles, later ones too, before any code is asked for.
+    end_links(user.id, purpose=INVITATION)
     record(actor, "second_step.started", "user", user.id)
     mails.account_changed(user, _("You now need a code from your authenticator to sign in."))
     return _new_codes(user)
@@ -94,7 +96,3 @@ def save_profile(  # noqa: PLR0913 - what a person says about itself
     db.session.flush()
     if before != after:
         record(actor, "user.changed", "user", user.id, before=before, after=after)
-
-
-#
-# The owner is told at each step and can stop it; what was agreed happens at the first sign-in after a day's wait.

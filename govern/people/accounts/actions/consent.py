@@ -9,7 +9,7 @@ from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.actions.mails import ROLE_NAMES, written_for
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.invited import find_open_invitation
+from govern.people.accounts.queries.invited import is_covered
 from govern.people.accounts.queries.people import acts_for, get_appointment_label, list_holders, list_staff
 from govern.people.accounts.queries.questions import list_confirmers
 from govern.people.accounts.rules.appointments import CASTS_VOTES, Awaits, must_be_seen, must_confirm
@@ -127,8 +127,7 @@ def describe_outcome(appointment: Appointment, done: str) -> str:
     if appointment.awaits is None:
         return done
     if appointment.awaits is Awaits.PERSON:
-        earlier = find_open_invitation(appointment.user_id)
-        if earlier is not None and earlier.appointment_id != appointment.id:
+        if is_covered(appointment):
             return str(_("This person already has an invitation, which now covers this role too."))
         return str(_("The person will get an email and can take up the role once they have accepted."))
     if appointment.awaits is Awaits.SECRETARIAT:

@@ -1,6 +1,6 @@
 """People who have not accepted yet: reminding them, and accepting by the link of a mail about a vote or a task."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from govern.kernel.actor import Actor
@@ -9,7 +9,7 @@ from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.inviting import end_open_invitations
 from govern.people.accounts.actions.login import make_link
 from govern.people.accounts.actions.mailboxes import send_password_link
-from govern.people.accounts.actions.people import agree, has_signed_in
+from govern.people.accounts.actions.people import accept_roles, has_signed_in
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import Invitation, list_invitations
 from govern.people.accounts.queries.mailboxes import has_own_proof, shares_mailbox
@@ -54,13 +54,11 @@ def _not_reminded(invitations: Sequence[Invitation]) -> list[Invitation]:
     return [invitation for key, invitation in by_key.items() if key not in queued]
 
 
-def accept_by_link(user: User, appointment_id: int | None) -> None:
-    """Accept the appointment that the person's link was made for; nothing where it waits no longer."""
-    if appointment_id is None:
+def accept_by_link(user: User, appointment_ids: Collection[int]) -> None:
+    """Accept the appointments that the page of the person's link showed, as far as they still wait."""
+    if not appointment_ids:
         return
-    for post, _user in list_invitations(Appointment.id == appointment_id, today_here()):
-        me = Actor(user_id=user.id, name=user.name)
-        agree(me, post)
-        if shares_mailbox(user) and not has_own_proof(user):
-            # The link sets no password, and without one nobody with a shared mailbox can sign in.
-            send_password_link(me, user, said=mails.PASSWORD_NEEDED)
+    me = Actor(user_id=user.id, name=user.name)
+    if accept_roles(me, user.id, appointment_ids) and shares_mailbox(user) and not has_own_proof(user):
+        # The link sets no password, and without one nobody with a shared mailbox can sign in.
+        send_password_link(me, user, said=mails.PASSWORD_NEEDED)

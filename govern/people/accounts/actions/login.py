@@ -214,8 +214,10 @@ def use_link(token: str, purpose: str) -> tuple[User, str, str] | None:
     return link.user, link.next_url, link.hat_key
 
 
-def end_links(user_id: int) -> None:
+def end_links(user_id: int, *, purpose: str | None = None) -> None:
     statement = update(SignInLink).where(SignInLink.user_id == user_id, SignInLink.used_at.is_(None))
+    if purpose is not None:
+        statement = statement.where(SignInLink.purpose == purpose)
     db.session.execute(statement.values(used_at=clock.now()))
 
 

@@ -62,11 +62,11 @@ def appointment_text(held: Appointment) -> str:
 
 def with_role(label: str, held: Appointment) -> str:
     """Put the role in brackets, unless the label is that very word."""
-    name = _name_roles_of(held)
+    name = name_roles_of(held)
     return label if label.casefold() == name.casefold() else f"{label} ({name})"
 
 
-def _name_roles_of(held: Appointment) -> str:
+def name_roles_of(held: Appointment) -> str:
     carries_treasurer = held.seat_id is not None and db.session.get_one(Seat, held.seat_id).carries_treasurer
     return name_roles(held.role, carries_treasurer=carries_treasurer)
 
@@ -150,7 +150,7 @@ def invitation(actor: Actor, user: User, held: Appointment, token: str, more: Se
                 "%(inviter)s has invited you to take part in %(cluster)s as %(role)s (%(target)s).",
                 inviter=actor.name,
                 cluster=cluster.name,
-                role=_name_roles_of(held),
+                role=name_roles_of(held),
                 target=", ".join(filter(None, [label, span(held)])),
             ),
             button=(_("Accept the invitation"), config.address(f"/invitations/{token}")),
@@ -174,7 +174,7 @@ def _list_also_covered(user: User, held: Appointment) -> list[Part]:
             parts.append(
                 _(
                     "You have also been invited to serve as %(role)s (%(target)s).",
-                    role=_name_roles_of(other),
+                    role=name_roles_of(other),
                     target=target,
                 )
             )
@@ -199,21 +199,22 @@ def open_votes(user: User, held: Appointment) -> None:
 def new_capacity(actor: Actor, user: User, held: Appointment, label: str) -> None:
     with written_for(user):
         ballots = list_ballots(user, held)
+        also = _list_also_covered(user, held)
         queue_mail(
             key=f"accept:{held.id}:{user.id}",
             to=user.email,
-            subject=_("Do you accept the role of %(role)s (%(target)s)?", role=_name_roles_of(held), target=label),
+            subject=_("Do you accept the role of %(role)s (%(target)s)?", role=name_roles_of(held), target=label),
             text=_(
                 "%(inviter)s has appointed you as %(role)s (%(target)s). "
                 "You can take up the role once you have accepted it.",
                 inviter=actor.name,
-                role=_name_roles_of(held),
+                role=name_roles_of(held),
                 target=", ".join(filter(None, [label, span(held)])),
             ),
             button=(_("Accept or decline"), config.address(f"/appointments/{held.id}")),
-            more=ballots,
+            more=[*ballots, *also],
             user_id=user.id,
-            secret=bool(ballots),
+            secret=bool(ballots or also),
         )
 
 
@@ -263,7 +264,7 @@ def invitation_reminder(user: User, held: Appointment, token: str) -> None:
             small = ""
         facts = [
             Fact(_("Acts for"), get_appointment_label(held), wraps=True),
-            Fact(_("Role"), Writer(get_locale()).capitalize(_name_roles_of(held)), wraps=True),
+            Fact(_("Role"), Writer(get_locale()).capitalize(name_roles_of(held)), wraps=True),
             Fact(_("Start date"), held.valid_from),
             Fact(_("Last day"), held.valid_to),
         ]

@@ -29,7 +29,7 @@ from govern.people.accounts.actions.login import end_invitations, use_link
 from govern.people.accounts.actions.mailboxes import tell_apart
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.accounts.queries.acting import list_members_of
-from govern.people.accounts.queries.invited import list_invitations_of
+from govern.people.accounts.queries.invited import is_covered, list_invitations_of
 from govern.people.accounts.queries.mailboxes import find_person
 from govern.people.accounts.queries.people import get_appointment, get_appointment_label, list_held, list_mandates
 from govern.people.accounts.queries.sessions import find_link
@@ -232,6 +232,8 @@ def ask_or_tell(actor: Actor, user: User, held: Appointment, *, again: bool = Fa
         ask_secretariat(actor, held)
     elif held.awaits is None:
         mails.appointed(user, held, label)
+    elif has_signed_in(user) and is_covered(held) and not again:
+        mails.open_votes(user, held)
     elif has_signed_in(user):
         mails.new_capacity(actor, user, held, label)
     else:
@@ -451,7 +453,13 @@ def accept_invitation(
     appointment = get_appointment(found.appointment_id)
     if appointment.awaits is Awaits.PERSON:
         agree(self_actor, appointment)
-    for other in list_invitations_of(user.id):
-        if other.id in also:
-            agree(self_actor, other)
+    accept_roles(self_actor, user.id, also)
     return user, capacity_of(appointment)
+
+
+def accept_roles(actor: Actor, user_id: int, appointment_ids: Collection[int]) -> list[Appointment]:
+    """Accept, and return, those of these appointments that are the person's own and wait for nobody else."""
+    accepted = [each for each in list_invitations_of(user_id) if each.id in appointment_ids]
+    for appointment in accepted:
+        agree(actor, appointment)
+    return accepted

@@ -35,7 +35,7 @@ from govern.people.accounts.rules.leaving import Successor
 from govern.people.accounts.rules.term_dates import TermDates
 from govern.people.bodies.models import Seat
 from govern.services.cluster.queries import today_here
-from govern.services.notifications.rules.shape import Part
+from govern.services.notifications.rules.shape import Listing, Part
 
 
 def find_or_add_successor(actor: Actor, successor: Successor, predecessor: User) -> User:
@@ -184,6 +184,8 @@ def tell_successor(actor: Actor, predecessor: User, began: Sequence[Appointment]
     settled = [appointment for appointment in began if appointment.awaits not in AGREED_FIRST]
     invitations = [appointment for appointment in settled if appointment.awaits]
     if invitations and not has_signed_in(user):
-        send_invitation(actor, user, invitations[0], again=True, more=more)
+        # An open invitation covers the new roles, but cannot say what else changes hands.
+        has_news = any(isinstance(part, Listing) and part.items for part in more)
+        send_invitation(actor, user, invitations[0], again=has_news, more=more)
     elif settled:
         mails.takes_over(actor, predecessor, settled, more)

@@ -14,8 +14,9 @@ from govern.people.accounts.queries.people import join_targets, target_label
 from govern.people.accounts.queries.sessions import find_link
 from govern.people.accounts.queries.validity import lost_by, stands_on
 from govern.people.accounts.rules.appointments import UNACCEPTED, Awaits
-from govern.people.accounts.rules.sign_in import INVITATION
+from govern.people.accounts.rules.sign_in import INVITATION, INVITATION_LIFETIME
 from govern.services.cluster.queries import today_here
+from govern.services.notifications.queries import list_queued
 
 Invitation = Row[Appointment, User]
 
@@ -46,6 +47,22 @@ def find_open_invitation(user_id: int) -> SignInLink | None:
         SignInLink.expires_at > clock.now(),
     )
     return db.session.scalar(statement.order_by(SignInLink.id.desc()).limit(1))
+
+
+def list_other_invitations(appointment: Appointment) -> list[Appointment]:
+    """Return what its person can accept together with this appointment."""
+    return [other for other in list_invitations_of(appointment.user_id) if other.id != appointment.id]
+
+
+def is_covered(appointment: Appointment) -> bool:
+    """Tell whether its person still has an invitation to another role, whose page offers this one too."""
+    others = list_other_invitations(appointment)
+    link = find_open_invitation(appointment.user_id)
+    if link is not None and link.appointment_id in {other.id for other in others}:
+        return True
+    # An email without a link of its own counts for as long as an invitation lasts.
+    recent = [other for other in others if other.recorded_at > clock.now() - INVITATION_LIFETIME]
+    return bool(recent and list_queued([f"accept:{other.id}:{other.user_id}" for other in recent]))
 
 
 def list_uninvited() -> Sequence[Row[Appointment, User, str]]:

@@ -9,11 +9,11 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import shown
 from govern.people.accounts import keys
 from govern.people.accounts.actions.login import switch_capacity
-from govern.people.accounts.actions.mails import ROLE_NAMES, appointment_text
-from govern.people.accounts.actions.people import accept_invitation, agree, refuse
-from govern.people.accounts.forms import AcceptForm, RefusalForm, secret
-from govern.people.accounts.models import Appointment, SignInLink
-from govern.people.accounts.queries.invited import list_invitations_of
+from govern.people.accounts.actions.mails import appointment_text, name_roles_of
+from govern.people.accounts.actions.people import accept_invitation, accept_roles, agree, refuse
+from govern.people.accounts.forms import AcceptForm, AlsoForm, RefusalForm, secret
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.invited import list_other_invitations
 from govern.people.accounts.queries.mailboxes import shares_mailbox
 from govern.people.accounts.queries.people import get_appointment
 from govern.people.accounts.queries.questions import Question, get_question
@@ -38,11 +38,12 @@ def _invitation_page(token: str, form: AcceptForm | None) -> Response:
     if found is None:
         return page("accounts/invitation.html", status=410, token=token, person=None)
     acts_for = ""
+    others = []
     if found.appointment_id:
-        acts_for = appointment_text(get_appointment(found.appointment_id))
-    others = _name_other_appointments(found)
-    form = form or AcceptForm(formdata=None, obj=found.user, also=list(others))
-    form.also.offer(others)
+        invited_to = get_appointment(found.appointment_id)
+        acts_for = appointment_text(invited_to)
+        others = list_other_invitations(invited_to)
+    form = (form or AcceptForm(formdata=None, obj=found.user)).offer(others)
     return page(
         "accounts/invitation.html",
         form=form,
@@ -52,17 +53,6 @@ def _invitation_page(token: str, form: AcceptForm | None) -> Response:
         shortest=SHORTEST_PASSWORD,
         shared=shares_mailbox(found.user),
     )
-
-
-def _name_other_appointments(link: SignInLink) -> dict[str, str]:
-    """Return, by id, what the invitation covers besides the appointment that it was sent for."""
-    if link.appointment_id is None:
-        return {}
-    return {
-        str(appointment.id): appointment_text(appointment)
-        for appointment in list_invitations_of(link.user_id)
-        if appointment.id != link.appointment_id
-    }
 
 
 @bp.get("/invitations/", defaults={"token": ""})
@@ -112,10 +102,18 @@ def question(appointment: Question) -> Response:
     form = RefusalForm()
     offered = appointment.appointment
     asked = offered.awaits
+    others = list_other_invitations(offered) if asked is Awaits.PERSON else []
+    if others and offered.ended_at and not form.is_submitted():
+        # The email about this role was the invitation to the others too.
+        return redirect(url_for("people.question", appointment_id=others[0].id), code=303)
+    roles = AlsoForm().offer(others)
     if not form.is_submitted() or (given == "no" and asked is Awaits.SECRETARIAT and not form.validate()):
-        return page("accounts/question.html", question=appointment, form=form, role_name=ROLE_NAMES[offered.role])
+        role_name = name_roles_of(offered)
+        return page("accounts/question.html", question=appointment, form=form, roles=roles, role_name=role_name)
     if given == "yes":
         agree(actor(), offered)
+        if others:
+            accept_roles(actor(), actor().user_id, roles.also.data or ())
         if asked is Awaits.PERSON and not _is_coming(offered):
             capacity = capacity_of(offered)
             switch_capacity(actor(), current_user.session_id, capacity, frozenset({capacity}))

@@ -4,15 +4,15 @@ from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.kernel.actor import under
+from govern.kernel.actor import Capacity, under
 from govern.people.accounts.actions.attempts import count_attempt
 from govern.people.accounts.actions.invited import accept_by_link
 from govern.people.accounts.actions.login import SIGN_IN, use_link
 from govern.people.accounts.actions.mails import appointment_text
 from govern.people.accounts.actions.proofs import Candidate, check_own
-from govern.people.accounts.forms import OwnForm, ProofForm, secret
+from govern.people.accounts.forms import AlsoForm, OwnForm, ProofForm, secret
 from govern.people.accounts.models import Appointment, SignInLink, User
-from govern.people.accounts.queries.invited import find_link_that_holds
+from govern.people.accounts.queries.invited import find_link_that_holds, list_other_invitations
 from govern.people.accounts.queries.mailboxes import has_own_proof, list_sharing, shares_mailbox
 from govern.people.accounts.queries.people import get_appointment
 from govern.people.accounts.queries.sessions import find_issued_link, find_link
@@ -108,11 +108,26 @@ def _ballot_link_page(token: str, form: OwnForm) -> Response:
         asks=asks,
         form=form,
         accepts=accepts,
+        roles=AlsoForm().offer(_list_also_accepted(found)),
         to_ballot=found.next_url.startswith("/votes/"),
         to_task=found.next_url.startswith("/tasks/"),
         to_meeting=found.next_url.startswith("/meetings/"),
         to_patients=found.next_url.startswith("/patients/"),
     )
+
+
+def _list_also_accepted(link: SignInLink) -> list[Appointment]:
+    """Return the other roles that the link offers while it is an invitation.
+
+    Such emails are passed on, so it never offers a place in the secretariat or a department's voice.
+    """
+    if link.appointment_id is None:
+        return []
+    invited_to = get_appointment(link.appointment_id)
+    if invited_to.awaits is None:
+        return []
+    others = list_other_invitations(invited_to)
+    return [other for other in others if other.kind not in {Capacity.STAFF, Capacity.LIAISON}]
 
 
 def _dead_link_page(token: str) -> Response:
@@ -156,7 +171,7 @@ def ballot_link(token: str) -> Response:
     Whoever is signed in here already stays so: what other tabs hold is not lost. Where others read the mailbox too,
     whoever has a password or an authenticator proves who it is: the ballot is one person's.
 
-    Somebody who is only invited accepts that appointment by it, and gets such a link to a task too.
+    Somebody who is only invited accepts their roles by it, and gets such a link to a task too.
     """
     form = OwnForm()
     if not form.is_submitted():  # mail programs open links by themselves
@@ -164,7 +179,9 @@ def ballot_link(token: str) -> Response:
     found = find_link_that_holds(token, BALLOT)
     if found is None:
         return _dead_link_page(token)
-    accepts = found.appointment_id
+    ticked = AlsoForm().also.data or ()
+    accepts = [found.appointment_id] if found.appointment_id else []
+    accepts += [other.id for other in _list_also_accepted(found) if other.id in ticked]
     proven = None
     if not _is_here(found.user) and has_own_proof(found.user) and shares_mailbox(found.user):
         if form.validate_on_submit():

@@ -134,7 +134,7 @@ def second_step() -> Response:
                     method=method,
                     next_url=state["next"],
                     capacity_key=state.get("hat", ""),
-                    accepts=state.get("accepts"),
+                    accepts=state.get("accepted", ()),
                 )
         form.code.errors = [
             _("This code is incorrect or has already been used. Enter the current code from your authenticator.")

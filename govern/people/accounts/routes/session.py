@@ -1,5 +1,6 @@
 """What all ways of signing in share: the state between two steps, the new session, and where to go then."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from flask import current_app, redirect, request, session, url_for
@@ -65,11 +66,11 @@ def keep_first_language(user: User) -> None:
 
 
 def let_in(
-    user: User, *, method: str, next_url: str | None = "", capacity_key: str = "", accepts: int | None = None
+    user: User, *, method: str, next_url: str | None = "", capacity_key: str = "", accepts: Sequence[int] = ()
 ) -> Response:
     """Open a new session for this browser. The one it had ends, and with it everything that the old cookie held.
 
-    ``accepts``: the appointment that the way in accepts, now that every step is passed.
+    ``accepts``: the appointments that the way in accepts, now that every step is passed.
     """
     accept_by_link(user, accepts)
     _end_present_session()
@@ -150,7 +151,7 @@ def reach_also(vote: str, role: str) -> None:
 
 
 def first_step_done(
-    candidate: Candidate, *, method: str, next_url: str | None, capacity_key: str = "", accepts: int | None = None
+    candidate: Candidate, *, method: str, next_url: str | None, capacity_key: str = "", accepts: Sequence[int] = ()
 ) -> Response:
     """Sign the person in, or send them on to the second step if they have one and no agreed rescue removes it now."""
     user = get_user(candidate.user_id)
@@ -165,7 +166,7 @@ def first_step_done(
         "method": method,
         "next": local_path(next_url),
         "hat": capacity_key,
-        "accepts": accepts,
+        "accepted": list(accepts),
     }
     return redirect(url_for("accounts.second_step"), code=303)
 
