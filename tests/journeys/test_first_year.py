@@ -87,8 +87,8 @@ def bring_members(ada, house):
     chosen = ada.goto(f"{plan}/columns").get_by_label("Contents of column Name").bounding_box()
     assert chosen["width"] > 150, "what a column holds can be read beside its first rows"
     ada.goto(plan)
-    ada.press("Import 40 members")
-    ada.press("Invite 40 people")
+    ada.press("Import and send invitations")
+    assert "40 people have been invited" in ada.page.inner_text("main")
 
 
 def enter_fee_scale(ada):

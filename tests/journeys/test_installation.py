@@ -99,9 +99,7 @@ def test_from_an_empty_folder_to_a_decided_vote_and_a_sent_invoice(tmp_path, inb
     ada.goto("/move-in/tables/members")
     with ada.page.expect_navigation():
         ada.page.set_input_files("input[type=file]", [{"name": "m.csv", "mimeType": "", "buffer": MEMBERS.encode()}])
-    ada.press(re.compile("3 members"))
-    ada.goto("/members/invitations")
-    ada.press("Invite 3 people")
+    ada.press("Import and send invitations")
     bill(ada)
     open_vote(ada)
     for name in ("lark", "merlin"):

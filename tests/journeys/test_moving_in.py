@@ -1,5 +1,6 @@
 """An association of 24 with ten years behind it moves in from its files, and then lives with what it brought."""
 
+import re
 from contextlib import contextmanager
 from datetime import date, timedelta
 
@@ -123,7 +124,7 @@ class Mover(Visitor):
     def import_table(self, step, table):
         self.follow(step)
         self.preview({"table.csv": table})
-        self.press("Import")
+        self.press(re.compile(r"Import (\d|members)"))  # not the button that also invites
 
     def name_decision(self, number, day):
         self.choose("Decided by", "General assembly")

@@ -31,7 +31,7 @@ pytestmark = pytest.mark.postgresql_in_all
 
 TODAY = date(2026, 11, 20)
 SMALL = (
-    "Website,Tier,Since,Organisation,Remark\n"
+    "Website,Tier,Since,Organisation,Colour\n"
     'https://a.example.org,Gold,2019-03-01,"Ärzte, Kliniken & Co",x\n'
     ",Silver,,Beta Hospital,\n"
     "https://c.example.org,Silver,05.11.2020,Gamma Spa,y\n"
@@ -70,7 +70,7 @@ def test_a_small_file_is_read_whatever_the_order_of_its_columns(cluster):
         "unchanged": 0,
         "refused": [],
         "new_categories": ["Gold", "Silver"],
-        "ignored_columns": ["Remark"],
+        "ignored_columns": ["Colour"],
     }
     first = db.session.scalar(select(Member).where(Member.name == "Ärzte, Kliniken & Co"))
     assert (first.code, first.website, first.joined_on) == ("M001", "https://a.example.org", date(2019, 3, 1))

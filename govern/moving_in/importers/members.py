@@ -45,6 +45,7 @@ HINTS = {
     "name": _("Existing members are matched by code or name. Empty cells do not overwrite anything."),
     "category": _("New categories will be added."),
     "units": _("For example beds, rooms or employees."),
+    "notes": _("Only the secretariat can read the notes."),
 }
 
 
@@ -197,6 +198,8 @@ def _list_notes(plan: Plan, categories: Mapping[str, str]) -> list[str]:
         notes.append(_("New categories: %(names)s.", names=list(plan.new_categories.values())))
         if uses(Extra.COLLEGES):
             notes.append(_("If your members vote in colleges, assign each of these categories to a college."))
+    if any("notes" in change.values for change in (*plan.created, *plan.changed)):
+        notes.append(_("Remarks and job titles will go into each member's notes, which only the secretariat can read."))
     if plan.fees:
         fees = [f"{categories[code]} ({shown(Decimal(fee))})" for code, fee in plan.fees.items()]
         notes.append(_("For your first fee scale, Govern will propose these dues from the file: %(fees)s.", fees=fees))

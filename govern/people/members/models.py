@@ -45,13 +45,14 @@ class Category(Model):
     college: Mapped[College | None] = relationship(viewonly=True)
 
 
-@certified()
+@certified(without=("notes",))
 class Member(Model):
     """A member organisation, never a person.
 
     ``status`` is that of today; ``StatusChange`` has that of any day. ``left_on``: its first day outside the cluster.
     ``needs_mandate``: it votes only with a resolution of its own council. ``address``: one text that was never split
     into street, postcode and town; read ``postal``. ``tax_exemption``: why its dues bear no tax, "" if they do.
+    ``notes``: the secretariat's own. They may name people and must be erasable, so the log never holds them.
     """
 
     __tablename__ = "member"
@@ -76,6 +77,7 @@ class Member(Model):
     town: Mapped[str] = mapped_column(default="", server_default="")
     tax_number: Mapped[str] = mapped_column(default="", server_default="")
     tax_exemption: Mapped[str] = mapped_column(default="", server_default="")
+    notes: Mapped[str] = mapped_column(default="", server_default="")
     # To whom its invoices are made out. Each that is empty means the member's own.
     billing_name: Mapped[str] = mapped_column(default="", server_default="")
     billing_address: Mapped[str] = mapped_column(default="", server_default="")

@@ -278,6 +278,7 @@ def _new_member_row(creation: MemberChange, category_ids: Mapping[str, int]) -> 
         "start_up": False,
         "public_body": False,
         "needs_mandate": False,
+        "notes": "",
         **dict.fromkeys(TEXT_FIELDS, ""),
     }
     return {**defaults, **creation.values}

@@ -81,6 +81,14 @@ def change_member(actor: Actor, member: Member, **changes: Any) -> None:
     signals.roll_changed.send()
 
 
+def change_notes(actor: Actor, member: Member, notes: str) -> None:
+    """Replace the secretariat's notes. The log says that they changed, and not how."""
+    if notes != member.notes:
+        member.notes = notes
+        db.session.flush()
+        record(actor, "member.notes_changed", "member", member.id)
+
+
 def list_former_counts(member: Member, category_id: int) -> list[tuple[UnitReport, str]]:
     """Return each figure whose ``former_count`` changes if the member moves to a category, and the new value.
 

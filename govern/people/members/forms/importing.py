@@ -31,4 +31,5 @@ FIELD_NAMES = {
     "needs_mandate": _("Needs a resolution of its own council to vote"),
     "units": _("Number of billing units"),
     "year": _("Reference year for billing units"),
+    "notes": _("Notes"),
 }

@@ -13,6 +13,7 @@ from govern.people.members.forms.fields import LONG, SHORT, a_reason, category_c
 from govern.people.members.forms.figures import FigureField
 from govern.people.members.forms.people_details import SharedMailboxForm
 from govern.people.members.queries.duplicates import find_likeness
+from govern.people.members.rules.import_notes import LONGEST_NOTES
 from govern.web.base_form import FlaskForm
 from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
@@ -110,4 +111,5 @@ class EditMemberForm(SharedMailboxForm, MemberForm, BillingFields):
     """``with_people``: a new address also goes to those of its people who had the old one."""
 
     with_people = BooleanField()
+    notes = TextAreaField(_l("Notes"), [Length(max=LONGEST_NOTES)])
     category_from = DateField(_l("Category applies from"), [Optional()])

@@ -169,7 +169,7 @@ def _read_filter(suspended: frozenset[int]) -> MemberFilter:
 def export() -> Response:
     """Send the list as a table for spreadsheets, with the same filter and order as on the page.
 
-    ``?people=y`` adds the delegates and dues contacts for whoever manages the members, as the import reads them.
+    ``?people=y`` adds the delegates, dues contacts and notes for whoever manages members, as the import reads them.
     """
     late = _only_late(_find_standings())
     suspended, voteless = _without_vote(late)
@@ -185,7 +185,7 @@ def export() -> Response:
     holders = None
     if request.args.get("people") and may_manage_members(actor()):
         holders = list_role_holders(today_here())
-        head += [str(FIELD_NAMES[name]) for name in cells_of_holders([])]
+        head += [str(FIELD_NAMES[name]) for name in (*cells_of_holders([]), "notes")]
     table = []
     for member, category, college in rows:
         college_name = f"{college.code} {college.name}" if college else ""
@@ -196,6 +196,7 @@ def export() -> Response:
         line += [_cell(member, name) for name in fields]
         if holders is not None:
             line += cells_of_holders(holders.get(member.id, ())).values()
+            line.append(member.notes)
         table.append(line)
     return send_table(f"members-{today_here()}", head, table)
 

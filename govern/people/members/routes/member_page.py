@@ -19,7 +19,7 @@ from govern.people.accounts.rules.deputies import may_name_deputy
 from govern.people.members import signals
 from govern.people.members.actions.people_details import change_address
 from govern.people.members.actions.recategorising import change_category
-from govern.people.members.actions.register import add_member, change_member
+from govern.people.members.actions.register import add_member, change_member, change_notes
 from govern.people.members.forms.billing import BillingFields
 from govern.people.members.forms.membership import STATUS_NAMES
 from govern.people.members.forms.register import EditMemberForm, MemberForm, NewMemberForm
@@ -174,6 +174,7 @@ def new() -> Response:
 def edit(member: Card) -> Response:
     # Not ``obj=``: the member's relationship ``category`` would go before the code that the form needs.
     stored = MemberForm(formdata=None, obj=member.member).data | BillingFields(obj=member.member).data
+    stored["notes"] = member.member.notes
     history = membership.list_category_assignments(member.member.id)
     # A change that lies ahead is shown, so that saving another field keeps it.
     last_category = history[-1].category if history else member.category
@@ -191,6 +192,7 @@ def edit(member: Card) -> Response:
 
     def act() -> None:
         change_member(actor(), member.member, **form.values(), **form.billing_values())
+        change_notes(actor(), member.member, text_value(form.notes).replace("\r\n", "\n"))
         category = get_category(text_value(form.category))
         day = form.category_from.data if asks_day else None
         if category != last_category and asks_day and day is None:

@@ -16,7 +16,12 @@ from govern.words import words_of
 
 COUNTED = words_of("counted")
 """For each thing that is counted (in the singular), the headings that mean it. Any other heading stands for itself."""
-HEADINGS = words_of("members") | {"units": frozenset[str]().union(*COUNTED.values())}
+REMARKS = words_of("members_cells")["remark"]
+JOB_TITLES = words_of("members_cells")["job_title"]
+NOTES = "notes"
+_TELLING = words_of("members") | {"units": frozenset[str]().union(*COUNTED.values())}
+"""The headings by which the table is found. "Notes" may as well stand above a sheet of explanations."""
+HEADINGS = _TELLING | {NOTES: REMARKS | JOB_TITLES}
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,18 +29,19 @@ class Columns:
     """Where the fields of a file are. ``index``: the column of each field. ``ignored``: the unknown headings.
 
     ``people``: (field, column) of every column about people, of which there may be several of one kind.
-    ``counts``: every column of figures, such as beds and rooms.
+    ``counts``: every column of figures, such as beds and rooms. ``notes``: those that go into the notes.
     """
 
     index: Mapping[str, int]
     ignored: tuple[str, ...]
     people: tuple[tuple[str, int], ...] = ()
     counts: tuple[int, ...] = ()
+    notes: tuple[int, ...] = ()
 
 
-MANY = PERSON_FIELDS | {"units"}
+MANY = PERSON_FIELDS | {"units", NOTES}
 """The fields that several columns may hold."""
-understood = understood_by(HEADINGS)
+understood = understood_by(_TELLING)
 
 
 def recognise(headers: Sequence[str], given: Mapping[str, str]) -> Columns:
@@ -47,6 +53,7 @@ def recognise(headers: Sequence[str], given: Mapping[str, str]) -> Columns:
     index: dict[str, int] = {}
     people: list[tuple[str, int]] = []
     counts: list[int] = []
+    notes: list[int] = []
     ignored: list[str] = []
     faults: list[str] = []
     for place, heading in enumerate(headers):
@@ -60,6 +67,8 @@ def recognise(headers: Sequence[str], given: Mapping[str, str]) -> Columns:
         elif name in PERSON_FIELDS:
             people.append((name, place))
             index.setdefault(name, place)
+        elif name == NOTES:
+            notes.append(place)
         elif name == "units":
             counts.append(place)
             index.setdefault(name, place)
@@ -78,7 +87,7 @@ def recognise(headers: Sequence[str], given: Mapping[str, str]) -> Columns:
         faults.append(_("No column of names was found. Give that column the heading “name”, or choose it yourself."))
     if faults:
         raise InputError(faults)
-    return Columns(index, tuple(ignored), tuple(people), tuple(counts))
+    return Columns(index, tuple(ignored), tuple(people), tuple(counts), tuple(notes))
 
 
 def _assign(headers: Sequence[str], given: Mapping[str, str]) -> dict[int, str]:

@@ -1,7 +1,7 @@
 """Compare the rows of a member file with the register: what is created, changed, left alone or refused."""
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
@@ -14,6 +14,7 @@ from govern.people.members.rules.duplicates import Likeness, Lookalikes
 from govern.people.members.rules.import_cells import DAYS, FLAGS, JOINED, LEFT, is_unknown, understand
 from govern.people.members.rules.import_columns import (
     MANY,
+    NOTES,
     Columns,
     names_code_column,
     recognise,
@@ -30,6 +31,7 @@ from govern.people.members.rules.import_counts import (
     read_figures,
 )
 from govern.people.members.rules.import_fees import names_fee, read_fees
+from govern.people.members.rules.import_notes import LONGEST_NOTES, add_notes, read_notes
 from govern.people.members.rules.import_turnover import Amounts
 from govern.people.members.rules.persons import (
     EMAIL,
@@ -63,11 +65,13 @@ EARLIEST = 1850
 """The year of the oldest membership that can be meant."""
 PLACE_FIELDS = ("address", "street", "postcode", "town")
 TEXT_FIELDS = ("website", "email", *PLACE_FIELDS, "country", "tax_number", "tax_exemption", "buyer_reference")
-MEMBER_FIELDS = ("name", "joined_on", *TEXT_FIELDS, *FLAGS)
+MEMBER_FIELDS = ("name", "joined_on", *TEXT_FIELDS, *FLAGS, NOTES)
 DECISIVE = frozenset({"name", "code", "category", "status", LEFT})
 """The fields that say who a row means, and whether it is a member. A bad cell in any other is only left out."""
 FIGURES = "figures"
 """Among the values of a row: what it has in the columns of counts."""
+LISTED_NOTES = "listed_notes"
+"""Among the values of a row: what it has in the columns of notes, before that is added to the stored ones."""
 SOME_RENAMED = 4
 """A list counts as at least this long when its renamings are judged, so that a short one may rename two members."""
 NO_CATEGORY = _("Without category")
@@ -224,7 +228,9 @@ def plan_import(  # noqa: PLR0913 - the file, the register, and what was said ab
 
     readable = []
     bad_cells = {}
-    for row, cells, people_cells in _rows_by_member(sheet, columns):
+    for row, rows_of_member in _rows_by_member(sheet, columns).items():
+        cells = rows_of_member[0]
+        people_cells = [_people_cells(one, columns) for one in rows_of_member]
         member_cells = {name: cells[place] for name, place in columns.index.items() if name not in MANY}
         values, faults = understand(member_cells, order, given.get("decimal", ""))
         plan.names[row] = values.get("name") or values.get("code", "")
@@ -239,6 +245,7 @@ def plan_import(  # noqa: PLR0913 - the file, the register, and what was said ab
             values[FIGURES] = []  # they would count for the wrong year
         bad_cells[row] = [RowFault(row, name, why, is_left_out=True) for name, why in (*faults, *unread)]
         _join_street(values, columns)
+        values[LISTED_NOTES] = [note for one in rows_of_member for note in read_notes(one, sheet.headers, columns)]
         readable.append((row, cells, people_cells, values))
     planner.choose_counts([values for *_row, values in readable])
 
@@ -293,8 +300,8 @@ def _list_dates(sheet: Sheet, columns: Columns) -> list[Cell]:
     return dates
 
 
-def _rows_by_member(sheet: Sheet, columns: Columns) -> Iterator[tuple[int, Sequence[Cell], list[PersonCells]]]:
-    """Yield the number and the cells of each member's first row, with the cells about people of all its rows.
+def _rows_by_member(sheet: Sheet, columns: Columns) -> dict[int, list[Sequence[Cell]]]:
+    """Return the cells of all rows of each member, under the number of its first.
 
     A further row of a member only names another person. It either repeats the member's cells, as address books do, or
     leaves them empty, as merged cells do.
@@ -304,6 +311,7 @@ def _rows_by_member(sheet: Sheet, columns: Columns) -> Iterator[tuple[int, Seque
     name_places = [columns.index[name] for name in ("name", "code") if name in columns.index]
     people_by_first_row: dict[int, list[PersonCells]] = {}
     first_row_by_member: dict[tuple[str, ...], int] = {}
+    rows_by_first_row: dict[int, list[Sequence[Cell]]] = {}
     first_row_above = 0
     for row, cells in sheet.rows:
         people_cells = _people_cells(cells, columns)
@@ -318,10 +326,9 @@ def _rows_by_member(sheet: Sheet, columns: Columns) -> Iterator[tuple[int, Seque
         if first_row not in people_by_first_row or people_cells in people_by_first_row[first_row]:
             first_row = row
         people_by_first_row.setdefault(first_row, []).append(people_cells)
+        rows_by_first_row.setdefault(first_row, []).append(cells)
         first_row_above = first_row
-    for row, cells in sheet.rows:
-        if row in people_by_first_row:
-            yield row, cells, people_by_first_row[row]
+    return rows_by_first_row
 
 
 def _people_cells(cells: Sequence[Cell], columns: Columns) -> PersonCells:
@@ -421,6 +428,7 @@ class _Planner:
         for name in ("code", "name"):
             if name in values:
                 self.planned_rows[name, key_of(values[name])] = row
+        self._add_notes(row, values, known)
         self._warn_of_namesake(row, values)
         self._warn_of_faulty_addresses(row, values, people_cells, known)
         people = self._people_to_add(row, values, people_cells, known)
@@ -461,6 +469,17 @@ class _Planner:
         addresses = [address for address in addresses if is_email(address)]
         if addresses:
             values[EMAIL] = ", ".join(addresses)
+
+    def _add_notes(self, row: int, values: dict[str, Any], known: KnownMember | None) -> None:
+        """Put the member's notes, as they would be after the import, into ``values``."""
+        if not values[LISTED_NOTES]:
+            return
+        notes = add_notes(known.values[NOTES] if known else "", values[LISTED_NOTES])
+        if len(notes) > LONGEST_NOTES:
+            why = _("longer than %(longest)s characters", longest=LONGEST_NOTES)
+            self.plan.warned.append(RowFault(row, NOTES, why, is_left_out=True))
+        else:
+            values[NOTES] = notes
 
     def _warn_of_faulty_addresses(
         self, row: int, values: dict[str, Any], people_cells: Sequence[PersonCells], known: KnownMember | None

@@ -312,6 +312,7 @@ ACTIONS = {
     "member.excluded": _("Member excluded"),
     "member.leaving": _("Member's departure recorded"),
     "member.merged": _("Member merged into another"),
+    "member.notes_changed": _("Notes on a member changed"),
     "member.resigned": _("Member resigned"),
     "member.restriction_lifted": _("Member's voting rights restored"),
     "member.suspended": _("Member suspended"),
