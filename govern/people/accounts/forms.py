@@ -107,6 +107,7 @@ class PasswordForm(FlaskForm):
 
 class AddressForm(FlaskForm):
     email = StringField(_l("New email address"), [Required(), an_email])
+    password = PasswordField(_l("Current password"))
 
 
 class AlsoForm(FlaskForm):
@@ -236,6 +237,10 @@ class RescueForm(FlaskForm):
     reason = StringField(
         _l("How did you check this?"), [InputRequired(_l("Explain how you checked this.")), Length(max=300)]
     )
+
+
+class LostMailboxForm(RescueForm):
+    email = StringField(_l("New email address"), [Required(), an_email])
 
 
 def knows_whose(form: Any, actor: Actor, member_id: int) -> bool:

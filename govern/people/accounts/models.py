@@ -218,12 +218,14 @@ class Rescue(ByTwo, Model):
     """Somebody has lost the authenticator and the recovery codes: the second step is to be taken away.
 
     From ``due_at`` on, a day after the second person confirmed, the next sign-in does it; ``done_at``: when it did.
+    With a ``new_email`` it is the mailbox that is lost: the address is to be replaced, and the second step stays.
     """
 
     __tablename__ = "rescue"
     __table_args__ = (Index("ix_rescue_user", "user_id"),)
 
     due_at: Mapped[datetime | None] = mapped_column(Instant)
+    new_email: Mapped[str] = mapped_column(default="", server_default="")
 
 
 @certified(without=("reason",))

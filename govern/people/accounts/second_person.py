@@ -1,4 +1,4 @@
-"""What takes two people: erasing a person, removing two-step verification, and correcting an elected term."""
+"""What takes two people: erasing a person, a rescue of their account, and correcting an elected term."""
 
 from dataclasses import replace
 
@@ -33,10 +33,16 @@ def describe_erasure(erasure: Erasure) -> OpenRequest:
 
 
 def describe_rescue(rescue: Rescue) -> OpenRequest:
+    if rescue.new_email:
+        headline = _("Replace the email address of %(name)s", name=rescue.user.name)
+        link = link_to("people.lost_mailbox", user_id=rescue.user_id)
+    else:
+        headline = _("Remove two-step verification for %(name)s", name=rescue.user.name)
+        link = link_to("people.second_step", user_id=rescue.user_id)
     return OpenRequest(
         RESCUE,
-        headline=_("Remove two-step verification for %(name)s", name=rescue.user.name),
-        link=link_to("people.second_step", user_id=rescue.user_id),
+        headline=headline,
+        link=link,
         asked_by_id=rescue.asked_by,
         asked_by=rescue.asker_name,
         reason=rescue.reason,

@@ -27,6 +27,8 @@ class VoteLinks:
     """The open vote that has taken the place of this one, or else the same."""
     find_voter: Callable[[int, SignInLink], Appointment | None]
     """The appointment by which the person of a link may still vote."""
+    is_voter_now: Callable[[int], bool]
+    """Whether a person (by key) can cast or change a ballot in any open vote."""
     mail_new: Callable[[int, Appointment], None]
     offers_paper: Callable[[int, int], bool]
     """Whether its ballot offers this paper, which the link then opens too."""
@@ -56,6 +58,8 @@ accepted_early: Signal[[User, Sequence[Appointment]], None] = Signal()
 """A person has accepted these seats before their first day. Until then, only emails show them what waits."""
 address_corrected: Signal[[Actor, User, str], None] = Signal()
 """The secretariat has replaced this wrong address of a person."""
+address_changed: Signal[[Actor, User, str], None] = Signal()
+"""A person has moved from this address to another."""
 merged: Signal[[User, User], None] = Signal()
 """The first was a second entry of the other person, who now has its appointments."""
 renamed: Signal[[User, str], None] = Signal()

@@ -5,7 +5,7 @@ from flask import Flask
 from govern.holdings import member_holdings
 from govern.pending import pending_items, rare_items
 from govern.people.accounts.actions.appointment_days import AFTER_JOB, FIRST_DAY_JOB, tell_after_deputy, tell_first_day
-from govern.people.accounts.actions.help_address import list_help_address
+from govern.people.accounts.actions.help_address import follow_help_address, list_help_address
 from govern.people.accounts.actions.invited import REMIND_JOB, mail_reminders
 from govern.people.accounts.actions.leaving import FINISH_JOB, finish_leaving
 from govern.people.accounts.actions.login import LINK_JOB, forget_expired, mail_sign_in_link
@@ -18,7 +18,7 @@ from govern.people.accounts.routes.questions import ask_about_erasure, ask_about
 from govern.people.accounts.routes.requests import view_request
 from govern.people.accounts.routes.stand_in import allow_stand_ins
 from govern.people.accounts.second_person import ERASURE, RESCUE, TERM_DATES
-from govern.people.accounts.signals import belongings
+from govern.people.accounts.signals import address_changed, belongings
 from govern.second_person import add_request_kinds
 from govern.services.cluster.signals import liaison_appointments
 from govern.services.jobs.signals import daily_jobs, jobs
@@ -36,6 +36,7 @@ def register(app: Flask) -> None:
     rare_items.fill(app, {"name": NEW_NAMES, "ending": UNKNOWN_ENDINGS, "lost_phone": LOST_PHONES})
     pending_items.connect(app, list_pending_items)
     belongings.connect(app, list_help_address)
+    address_changed.connect(app, follow_help_address)
     member_holdings.connect(app, list_holdings)
     add_request_kinds(app, ERASURE, RESCUE, TERM_DATES)
     allow_stand_ins(app, ERASURE, ask_about_erasure)

@@ -4,10 +4,10 @@ from flask import Flask
 from sqlalchemy import exists
 
 from govern.pending import pending_items, rare_items
-from govern.people.accounts.signals import belongings, succeeded
+from govern.people.accounts.signals import address_changed, belongings, succeeded
 from govern.people.members.actions.contacts import forget_contacts
 from govern.people.members.actions.importing import JOB, apply_in_worker
-from govern.people.members.actions.leavers import list_addresses
+from govern.people.members.actions.leavers import follow_address, list_addresses
 from govern.people.members.actions.licence_warnings import warn_of_licences
 from govern.people.members.actions.recategorising import apply_due_categories
 from govern.people.members.actions.representatives import follow_succession
@@ -37,5 +37,6 @@ def register(app: Flask) -> None:
     extra_data.fill(app, {Extra.COLLEGES: exists(College.id)})
     pending_items.connect(app, list_pending_items)
     rare_items.fill(app, {"unrepresented_members": UNREPRESENTED_MEMBERS})
+    address_changed.connect(app, follow_address)
     belongings.connect(app, list_addresses)
     succeeded.connect(app, follow_succession)

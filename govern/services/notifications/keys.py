@@ -26,7 +26,7 @@ def find_logged_at(action: str, kind: str, key: int) -> datetime | None:
 
 
 def find_address_corrected_at(user_id: int) -> datetime | None:
-    """Return when the secretariat last corrected this person's email address, or None."""
+    """Return when this person's email address was last replaced without confirmation from it, or None."""
     return find_logged_at("user.address_corrected", "user", user_id)
 
 

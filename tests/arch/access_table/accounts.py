@@ -18,6 +18,8 @@ DOOR = ("public: Anybody may sign in", None)
 TABLE = {
     "accounts.sign_in": DOOR,
     "accounts.link_create": ("public: Anybody may sign in", None),
+    "accounts.forgotten": ("public: Anybody may sign in", None),
+    "accounts.new_address": ("public: Whoever holds the link from an email may do what it offers", None),
     "accounts.link_sent": ("public: Anybody may sign in", None),
     "accounts.ballot_link": ("public: Whoever holds the link from an email may do what it offers", None),
     "accounts.renew_ballot_link": ("public: Whoever holds the link from an email may do what it offers", None),
@@ -62,6 +64,7 @@ TABLE = {
     "people.confirm_erasure": ("may_manage_personal_data", {"secretariat"}, {"erasure_id": "@waiting_erasure"}),
     "people.refuse_erasure": ("may_manage_personal_data", {"secretariat"}, {"erasure_id": "@waiting_erasure"}),
     "people.second_step": ("may_ask_rescue", {"secretariat"}),
+    "people.lost_mailbox": ("may_manage_personal_data", {"secretariat"}),
     "people.send_password_link": ("may_manage_personal_data", {"secretariat"}),
     "people.confirm_rescue": ("may_manage_personal_data", {"secretariat"}, {"rescue_id": "@waiting_rescue"}),
     "people.refuse_rescue": ("may_stop_rescue", {"secretariat"}, {"rescue_id": "@waiting_rescue"}),

@@ -1,6 +1,6 @@
 """How a person signs in: password, authenticator, recovery codes."""
 
-from sqlalchemy import delete, update
+from sqlalchemy import delete
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -11,7 +11,8 @@ from govern.people.accounts import keys
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.identity import rename
 from govern.people.accounts.actions.login import end_links, end_sessions
-from govern.people.accounts.models import RecoveryCode, Rescue, User
+from govern.people.accounts.models import RecoveryCode, User
+from govern.people.accounts.queries.rescues import find_rescue
 from govern.people.accounts.rules.sign_in import INVITATION, RECOVERY_CODES
 from govern.services.audit.actions import record
 
@@ -56,8 +57,8 @@ def stop_second_step(actor: Actor, user: User, *, request: int | None = None) ->
     db.session.flush()
     db.session.execute(delete(RecoveryCode).where(RecoveryCode.user_id == user.id))
     # What was asked for the old authenticator must not touch a new one.
-    waiting = (Rescue.user_id == user.id, Rescue.done_at.is_(None), Rescue.refused_at.is_(None))
-    db.session.execute(update(Rescue).where(*waiting).values(refused_at=clock.now()))
+    if waiting := find_rescue(user.id):
+        waiting.refused_at = clock.now()
     after = {"request": request} if request else None
     record(actor, "second_step.stopped", "user", user.id, after=after)
     mails.account_changed(user, _("You no longer need a code from your authenticator to sign in."))

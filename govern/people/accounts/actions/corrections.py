@@ -71,7 +71,10 @@ def correct_address(actor: Actor, user: User, email: str) -> User:
     # Before the check, because this waits for anybody who is following one of the links just now.
     end_links(user.id)
     appointments = [appointment for appointment, _label in list_held(user.id, today_here())]
-    _check_correction(actor, user, email, appointments)
+    _check_not_erased(user)
+    if has_used_address(user):
+        raise RuleBrokenError(explain_fixed_address(user))
+    check_may_give_address(actor, user, email)
 
     record(actor, "user.address_corrected", "user", user.id, before={"email": old_email}, after={"email": email})
     drop_unsent(user.id)
@@ -147,10 +150,9 @@ def _send_again(actor: Actor, user: User, appointments: Sequence[Appointment]) -
     signals.became_reachable.send(user, invitations)
 
 
-def _check_correction(actor: Actor, user: User, email: str, appointments: Sequence[Appointment]) -> None:
-    _check_not_erased(user)
-    if has_used_address(user):
-        raise RuleBrokenError(explain_fixed_address(user))
+def check_may_give_address(actor: Actor, user: User, email: str) -> None:
+    """Refuse an address through which the actor, or the secretariat, would gain a role that it may not have."""
+    appointments = [appointment for appointment, _label in list_held(user.id, today_here())]
     if any(appointment.role not in roles_to_give(actor) for appointment in appointments):
         raise RuleBrokenError(_("Only a system administrator can correct the address of another system administrator."))
     is_staff_mailbox = not list_staff().isdisjoint(other.id for other in list_people_at(email))
@@ -159,12 +161,7 @@ def _check_correction(actor: Actor, user: User, email: str, appointments: Sequen
 
 
 def explain_fixed_address(user: User) -> str:
-    return _(
-        "%(name)s has already used this email address, so only they can change it, under “My account”. If they no "
-        "longer have access to the address, choose “Hand over or end roles” on their page and enter them as their "
-        "own successor, using the new address.",
-        name=user.name,
-    )
+    return _("%(name)s has already used this email address, so they change it under “My account”.", name=user.name)
 
 
 def _check_not_erased(user: User) -> None:

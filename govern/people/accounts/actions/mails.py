@@ -18,6 +18,7 @@ from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, SignInLink, User
 from govern.people.accounts.queries.invited import list_invitations_of
 from govern.people.accounts.queries.people import get_appointment_label
+from govern.people.accounts.rules.sign_in import PASSWORD_PAGE
 from govern.people.bodies.models import Seat
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
@@ -122,12 +123,17 @@ def sign_in_link(people: Sequence[User], link: SignInLink, address: str) -> None
     user, *others = people
     user_id = None if others else user.id  # a mail to a shared mailbox is to none of them in particular
     with written_for(user) as cluster:
+        subject = _("Your link to sign in to %(cluster)s", cluster=cluster.name)
+        button = _("Sign in")
+        if link.next_url == PASSWORD_PAGE:
+            subject = _("Choose your password for %(cluster)s", cluster=cluster.name)
+            button = _("Choose a password")
         queue_mail(
             key=f"sign-in-link:{link.token_hash}",
             to=user.email,
-            subject=_("Your link to sign in to %(cluster)s", cluster=cluster.name),
+            subject=subject,
             text=_("This sign-in link is for %(name)s.", name=", ".join(person.name for person in people)),
-            button=(_("Sign in"), address),
+            button=(button, address),
             small=_(
                 "The link can only be used once and expires after 15 minutes. "
                 "If you did not request it, you can ignore this email."
@@ -332,6 +338,30 @@ def account_changed(user: User, what: str, *, by_other: bool = False) -> None:
             text=what,
             more=advice,
             user_id=user.id,
+        )
+
+
+def confirm_address(user: User, new: str, *, to: str, path: str, more: str = "") -> None:
+    """Ask the new address, or the old one, to confirm a change on the page ``path``."""
+    user_id = user.id if to == user.email else None  # the new address is not known to be this person's yet
+    with written_for(user) as cluster:
+        queue_mail(
+            key=f"address:{token_hash(path)}",
+            to=to,
+            subject=_("Your new email address at %(cluster)s", cluster=cluster.name),
+            text=_(
+                "Emails from %(cluster)s for %(name)s will go to %(new)s instead of %(old)s. Is this correct?",
+                name=user.name,
+                cluster=cluster.name,
+                new=new,
+                old=user.email,
+            ),
+            button=(_("Confirm the new address"), config.address(path)),
+            more=more,
+            small=_("If this is not correct, you can ignore this email. The address will not be changed."),
+            user_id=user_id,
+            secret=True,
+            urgent=True,
         )
 
 

@@ -1,4 +1,4 @@
-"""Taking away a second step whose authenticator and codes are lost. It takes two people."""
+"""Two people take away a second step whose authenticator and codes are lost, or replace a lost address."""
 
 from itsdangerous import BadSignature, URLSafeSerializer
 
@@ -10,6 +10,7 @@ from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.auth_methods import stop_second_step
+from govern.people.accounts.actions.lost_mailbox import check_address_rescue, describe_wait, send_link_to_new_address
 from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
 from govern.people.accounts.models import Rescue, User
 from govern.people.accounts.queries.answerers import Answerers
@@ -57,16 +58,9 @@ def ask_rescue(actor: Actor, user: User, *, reason: str) -> Rescue:
     check_not_own(user.id, actor)
     if user.totp_secret is None:
         raise RuleBrokenError(_("This person already signs in without two-step verification."))
-    if not reason.strip():
-        raise RuleBrokenError(_("Explain how you checked this."))
-    if find_rescue(user.id) is not None:
-        raise RuleBrokenError(_("This has already been requested."))
-    made = Rescue(user_id=user.id, reason=reason.strip(), asked_by=actor.user_id, asked_at=clock.now())
-    db.session.add(made)
+    made = _store_request(actor, user, reason)
     user.loss_reported_at = None
-    db.session.flush()
     record(actor, "second_step.rescue_asked", "user", user.id, after={"request": made.id})
-    ask_second_person(describe_rescue(made), urgent=True)
     told = _(
         "%(actor)s has been told that you have lost your authenticator and recovery codes. "
         "One day after a second person confirms this, you will be able to sign in without them.",
@@ -76,8 +70,39 @@ def ask_rescue(actor: Actor, user: User, *, reason: str) -> Rescue:
     return made
 
 
+def ask_address_rescue(actor: Actor, user: User, *, email: str, reason: str) -> Rescue:
+    """Ask that a lost address be replaced; a second person must confirm. The old address is told at once."""
+    email = email.strip().lower()
+    check_not_own(user.id, actor)
+    check_address_rescue(actor, user, email)
+    made = _store_request(actor, user, reason, new_email=email)
+    record(actor, "user.address_rescue_asked", "user", user.id, after={"request": made.id})
+    told = _(
+        "%(actor)s has been told that you have lost this mailbox, and has asked to replace it with %(email)s.",
+        actor=actor.signature,
+        email=email,
+    )
+    _tell_owner(user, made, told)
+    return made
+
+
+def _store_request(actor: Actor, user: User, reason: str, *, new_email: str = "") -> Rescue:
+    if not reason.strip():
+        raise RuleBrokenError(_("Explain how you checked this."))
+    db.session.refresh(user, with_for_update=True)
+    if find_rescue(user.id, of_address=bool(new_email)) is not None:
+        raise RuleBrokenError(_("This has already been requested."))
+    made = Rescue(
+        user_id=user.id, reason=reason.strip(), new_email=new_email, asked_by=actor.user_id, asked_at=clock.now()
+    )
+    db.session.add(made)
+    db.session.flush()
+    ask_second_person(describe_rescue(made), urgent=True)
+    return made
+
+
 def confirm_rescue(actor: Actor, request: Rescue) -> None:
-    """Agree as the second person: after a day's wait the next sign-in asks for no code. The owner is told.
+    """Agree as the second person, which starts a day's wait. The owner is told.
 
     RuleBrokenError for whoever asked, for the own account, and when it was confirmed or stopped before.
     """
@@ -90,9 +115,16 @@ def confirm_rescue(actor: Actor, request: Rescue) -> None:
     request.due_at = clock.now() + RESCUE_WAIT
     db.session.flush()
     after = {"request": request.id, "asked_by": request.asked_by, "due": request.due_at}
-    record(actor, "second_step.rescue_confirmed", "user", request.user_id, after=after)
     tell_asker_of_agreement(actor, describe_rescue(request))
     user = get_user(request.user_id)
+    if request.new_email:
+        record(actor, "user.address_rescue_confirmed", "user", user.id, after=after)
+        with mails.written_for(user):
+            wait = describe_wait(request)
+            send_link_to_new_address(request, wait)
+            _tell_owner(user, request, wait)
+        return
+    record(actor, "second_step.rescue_confirmed", "user", user.id, after=after)
     with mails.written_for(user):
         said = _(
             "From %(when)s (%(zone)s) you will be able to sign in without a code from your authenticator.",
@@ -103,11 +135,14 @@ def confirm_rescue(actor: Actor, request: Rescue) -> None:
 
 
 def stop_rescue(actor: Actor, request: Rescue) -> None:
-    """Stop a request to remove the second step; RuleBrokenError if it was carried out or stopped before."""
+    """Stop a request; RuleBrokenError if it was carried out or stopped before."""
     _check_open(request)
     request.refused_at = clock.now()
     db.session.flush()
-    record(actor, "second_step.rescue_stopped", "user", request.user_id, after={"request": request.id})
+    if request.new_email:
+        record(actor, "user.address_rescue_stopped", "user", request.user_id, after={"request": request.id})
+    else:
+        record(actor, "second_step.rescue_stopped", "user", request.user_id, after={"request": request.id})
     tell_asker_of_refusal(actor, describe_rescue(request))
 
 
@@ -158,17 +193,24 @@ def _ask(reader: User, user: User, *, key: str, said: str) -> None:
 
 
 def _tell_owner(user: User, request: Rescue, said: str) -> None:
-    asked = _(
-        "If you have not lost your phone and recovery codes, or have found them again, you can stop this request."
-    )
+    if request.new_email:
+        subject = _("Your email address will be replaced")
+        asked = _("If you did not ask for this, stop it now. Otherwise somebody else could sign in as you.")
+        button = _("Keep this address")
+    else:
+        subject = _("Your two-step verification will be removed")
+        asked = _(
+            "If you have not lost your phone and recovery codes, or have found them again, you can stop this request."
+        )
+        button = _("Keep two-step verification")
     token = _signer().dumps([request.id, issue_stamp()])
     with mails.written_for(user):
         queue_mail(
             key=f"rescue:{request.id}:{'due' if request.due_at else 'asked'}",
             to=user.email,
-            subject=_("Your two-step verification will be removed"),
+            subject=subject,
             text=f"{said}\n\n{asked}",
-            button=(_("Keep two-step verification"), config.address(f"/second-step/{token}")),
+            button=(button, config.address(f"/second-step/{token}")),
             user_id=user.id,
             urgent=True,
         )

@@ -1,4 +1,4 @@
-"""Requests to take away a second step whose phone and codes are lost."""
+"""Requests to take away a second step whose phone and codes are lost, or to replace a lost address."""
 
 from sqlalchemy import select
 
@@ -13,10 +13,11 @@ def get_rescue(rescue_id: int) -> Rescue:
     return fetch(Rescue, rescue_id)
 
 
-def find_rescue(user_id: int) -> Rescue | None:
-    """Return the request to remove this person's second step that is neither stopped nor carried out."""
+def find_rescue(user_id: int, *, of_address: bool = False) -> Rescue | None:
+    """Return the request about this person's second step, or address, that is neither stopped nor carried out."""
     statement = select(Rescue).where(Rescue.user_id == user_id, Rescue.done_at.is_(None), Rescue.refused_at.is_(None))
-    return db.session.scalar(statement)
+    is_of_address = Rescue.new_email != ""
+    return db.session.scalar(statement.where(is_of_address if of_address else ~is_of_address))
 
 
 def list_reporters_of_loss() -> list[User]:

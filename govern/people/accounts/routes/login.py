@@ -30,7 +30,7 @@ from govern.people.accounts.routes.session import (
     still_sealed,
 )
 from govern.people.accounts.rules.browsers import is_this_machine, local_path
-from govern.people.accounts.rules.sign_in import LINK_LIFETIME
+from govern.people.accounts.rules.sign_in import LINK_LIFETIME, PASSWORD_PAGE
 from govern.services.cluster.queries import find_cluster
 from govern.web import acting
 from govern.web.access import public
@@ -100,10 +100,24 @@ def link_create() -> Response:
         filled = SignInForm(formdata=None, email=text_value(form.email), next=text_value(form.next))
         filled.email.errors = form.email.errors
         return _sign_in_page(filled)
+    return _send_link(text_value(form.email), local_path(form.next.data))
+
+
+@bp.route("/sign-in/forgotten", methods=["GET", "POST"])
+@public("Anybody may sign in")
+def forgotten() -> Response:
+    """Send a link that signs in, with the second step if there is one, and leads on to a new password."""
+    form = LinkForm()
+    if form.validate_on_submit():
+        return _send_link(text_value(form.email), PASSWORD_PAGE)
+    return page("accounts/forgotten.html", form=form)
+
+
+def _send_link(email: str, next_url: str) -> Response:
     release()
-    count_link(text_value(form.email), visitor=visitor())
+    count_link(email, visitor=visitor())
     base = current_app.config["GOVERN"].origin + url_for("accounts.link", token="")
-    ask_for_link(text_value(form.email), address_of_links=base, next_url=local_path(form.next.data))
+    ask_for_link(email, address_of_links=base, next_url=next_url)
     return redirect(url_for("accounts.link_sent"), code=303)
 
 

@@ -1,4 +1,4 @@
-"""What a stand-in reads and answers about an erasure, a lost phone or a term."""
+"""What a stand-in reads and answers about an erasure, a lost phone or mailbox, or a term."""
 
 from flask_babel import gettext as _
 
@@ -36,17 +36,21 @@ def ask_about_erasure(erasure_id: int) -> Question:
 
 def ask_about_rescue(rescue_id: int) -> Question:
     rescue = get_rescue(rescue_id)
+    if rescue.new_email:
+        facts = [Fact(_("Old email address"), rescue.user.email), Fact(_("New email address"), rescue.new_email)]
+        note = _("One day after you confirm, whoever reads the new address will be able to sign in as this person.")
+    else:
+        facts = [Fact(_("Email address"), rescue.user.email)]
+        note = _(
+            "One day after you confirm, this person will be able to sign in without a code. "
+            "They will be sent a link that they can use to stop this."
+        )
     return Question(
         _("Confirm"),
         agree=lambda actor: confirm_rescue(actor, rescue),
         refuse=lambda actor: stop_rescue(actor, rescue),
-        facts=[Fact(_("Email address"), rescue.user.email)],
-        notes=[
-            _(
-                "One day after you confirm, this person will be able to sign in without a code. "
-                "They will be sent a link that they can use to stop this."
-            )
-        ],
+        facts=facts,
+        notes=[note],
     )
 
 

@@ -1,4 +1,4 @@
-"""A lost phone or password: reporting it, the agreement of two people, and stopping that."""
+"""A lost phone, password or mailbox: reporting it, the agreement of two people, and stopping that."""
 
 from collections.abc import Callable
 
@@ -8,8 +8,9 @@ from werkzeug.wrappers import Response
 
 from govern.kernel.actor import Actor
 from govern.people.accounts.actions import rescue as rescue_actions
+from govern.people.accounts.actions.lost_mailbox import describe_wait, finish_address_rescue, get_address_rescue
 from govern.people.accounts.actions.mailboxes import send_password_link as password_link
-from govern.people.accounts.forms import RescueForm
+from govern.people.accounts.forms import LostMailboxForm, RescueForm
 from govern.people.accounts.models import Rescue, User
 from govern.people.accounts.queries.answerers import Answerers
 from govern.people.accounts.queries.people import get_user
@@ -64,6 +65,8 @@ def may_ask_rescue(reader: Actor, user: User) -> bool:
 
 def may_stop_rescue(reader: Actor, rescue: Rescue) -> bool:
     """Whoever may ask to remove somebody's two-step verification may also stop that."""
+    if rescue.new_email:
+        return may_manage_personal_data(reader)
     return may_ask_rescue(reader, rescue.user)
 
 
@@ -102,14 +105,47 @@ def _rescue_page(user: User, form: RescueForm) -> Response:
     )
 
 
+@people_bp.route("/people/<int:user_id>/lost-mailbox", methods=["GET", "POST"])
+@allow(may_manage_personal_data, user=get_user)
+def lost_mailbox(user: User) -> Response:
+    """Ask that the address be replaced; a second person confirms."""
+    form = LostMailboxForm()
+
+    def act() -> None:
+        rescue_actions.ask_address_rescue(actor(), user, email=text_value(form.email), reason=text_value(form.reason))
+
+    if submitted(form, act, _("A second person must now approve this.")):
+        return redirect(url_for("people.lost_mailbox", user_id=user.id), code=303)
+    return _mailbox_page(user, form)
+
+
+def _mailbox_page(user: User, form: LostMailboxForm) -> Response:
+    rescue = find_rescue(user.id, of_address=True)
+    asked = describe_rescue(rescue) if rescue else None
+    wait = describe_wait(rescue) if rescue and rescue.due_at else ""
+    return page("accounts/lost_mailbox.html", form=form, user=user, rescue=rescue, asked=asked, wait=wait)
+
+
+@bp.route("/new-address/<token>", methods=["GET", "POST"])
+@public("Whoever holds the link from an email may do what it offers")
+def new_address(token: str) -> Response:
+    """Confirm the address that two people have agreed to; by a button, as mail programs open links by themselves."""
+    rescue = get_address_rescue(token)
+    form = PlainForm()
+    done = _("Your email address has been changed. From now on, emails will go to the new address.")
+    if submitted(form, lambda: finish_address_rescue(rescue), done):
+        return redirect(url_for("accounts.sign_in"), code=303)
+    return page("accounts/address_confirm.html", form=form, user=rescue.user, new=rescue.new_email)
+
+
 @people_bp.post("/people/second-step/<int:rescue_id>/confirm")
 @allow(may_manage_personal_data, rescue=get_rescue)
 def confirm_rescue(rescue: Rescue) -> Response:
-    return _decide(
-        rescue,
-        rescue_actions.confirm_rescue,
-        _("The request has been confirmed. In 24 hours, the person will be able to sign in without a code."),
-    )
+    if rescue.new_email:
+        done = _("Request confirmed")
+    else:
+        done = _("The request has been confirmed. In 24 hours, the person will be able to sign in without a code.")
+    return _decide(rescue, rescue_actions.confirm_rescue, done)
 
 
 @people_bp.post("/people/second-step/<int:rescue_id>/stop")
@@ -121,13 +157,17 @@ def refuse_rescue(rescue: Rescue) -> Response:
 def _decide(rescue: Rescue, action: Callable[[Actor, Rescue], None], done: str) -> Response:
     plain = PlainForm()
     user_id = rescue.user_id
+    is_of_address = bool(rescue.new_email)
     if submitted(plain, lambda: action(actor(), rescue), done):
         if not may_manage_personal_data(actor()):
             # A stand-in has the page only while the request lasts.
             return redirect(url_for("overview.home"), code=303)
-        return redirect(url_for("people.second_step", user_id=user_id), code=303)
-    form = RescueForm(formdata=None)
+        endpoint = "people.lost_mailbox" if is_of_address else "people.second_step"
+        return redirect(url_for(endpoint, user_id=user_id), code=303)
+    form = LostMailboxForm(formdata=None)
     form.form_errors = plain.form_errors
+    if is_of_address:
+        return _mailbox_page(get_user(user_id), form)
     return _rescue_page(get_user(user_id), form)
 
 
@@ -143,7 +183,7 @@ def send_password_link(user: User) -> Response:
 @bp.route("/second-step/<token>", methods=["GET", "POST"])
 @public("Whoever holds the link from an email may do what it offers")
 def stop_rescue(token: str) -> Response:
-    """Keep the second step; by a button, because mail programs open links by themselves."""
+    """Keep the second step or the address; by a button, because mail programs open links by themselves."""
     rescue = rescue_actions.rescue_of(token)
 
     def act() -> None:
@@ -151,8 +191,10 @@ def stop_rescue(token: str) -> Response:
         rescue_actions.stop_rescue(Actor(user_id=owner.id, name=owner.name), rescue)
 
     done = _("Two-step verification will stay on. If you did not report the loss, choose a new password now.")
+    if rescue.new_email:
+        done = _("Your email address will stay as it is.")
     if submitted(PlainForm(), act, done):
         return redirect(url_for("accounts.sign_in"), code=303)
     waits = rescue.done_at is None and rescue.refused_at is None
     status = 200 if waits else 410
-    return page("accounts/rescue_stop.html", status=status, token=token, waits=waits)
+    return page("accounts/rescue_stop.html", status=status, token=token, waits=waits, new=rescue.new_email)

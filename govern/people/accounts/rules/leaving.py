@@ -8,10 +8,14 @@ from typing import NamedTuple
 
 @dataclass(frozen=True, slots=True)
 class Duty:
-    """What a person has outside its appointments, in a sentence. ``binds``: its account must stay open for it."""
+    """What a person has outside its appointments, in a sentence. ``binds``: its account must stay open for it.
+
+    ``is_key``: it holds a part of the key to a secret vote.
+    """
 
     text: str
     binds: bool = False
+    is_key: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -15,6 +15,8 @@ INVITATION = "invitation"
 """The purpose of a link that opens an account."""
 BALLOT = "ballot"
 """The purpose of a link that opens one vote, task or other page."""
+PASSWORD_PAGE = "/account/password"  # noqa: S105 - a path
+"""Where the link leads for somebody who has forgotten their password."""
 INVITATION_LIFETIME = timedelta(days=14)
 BALLOT_LINK_LIFETIME = timedelta(days=7)
 SESSION_LIFETIME = timedelta(days=14)

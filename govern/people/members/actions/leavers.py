@@ -1,4 +1,4 @@
-"""The copies of a leaving person's address, through which a member's invoices and notices would still reach them."""
+"""The copies that members have of the address of a person who leaves, or moves to another mailbox."""
 
 import re
 from collections.abc import Iterator
@@ -10,7 +10,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor, Role
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.people import list_representatives
+from govern.people.accounts.queries.people import list_held, list_representatives
 from govern.people.accounts.rules.appointments import AGREED_FIRST
 from govern.people.accounts.rules.leaving import Belonging
 from govern.people.members.actions.contacts import remove_contact
@@ -43,6 +43,16 @@ def list_addresses(actor: Actor, user: User) -> Iterator[Belonging]:
                 member_id=member.id,
                 gets_invoices=True,
             )
+
+
+def follow_address(actor: Actor, user: User, old: str) -> None:
+    """Put a person's new address in the place of the old one, at the members that they act for."""
+    accepted = [held for held, _label in list_held(user.id, today_here()) if held.awaits is None]
+    for member_id in sorted({held.member_id for held in accepted if held.member_id}):
+        for contact in list_contacts(member_id):
+            if contact.email.lower() == old:
+                contact.email = user.email
+        _replace_address(actor, db.session.get_one(Member, member_id), old, user.id)
 
 
 def _split(written: str) -> list[str]:

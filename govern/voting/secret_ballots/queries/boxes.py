@@ -137,13 +137,13 @@ def list_key_duties(user_id: int) -> list[Duty]:
         if opens_at:
             # The key was split at opening, so this holder can no longer be replaced.
             text = _("Is a key holder for the secret vote “%(title)s” and is needed to open the ballots.", title=title)
-            duties.append(Duty(text, binds=True))
+            duties.append(Duty(text, binds=True, is_key=True))
         else:
             text = _(
                 "Is a key holder for the secret vote “%(title)s”. Choose another key holder before the vote opens.",
                 title=title,
             )
-            duties.append(Duty(text))
+            duties.append(Duty(text, is_key=True))
     return duties
 
 

@@ -27,6 +27,7 @@ from govern.voting.votes.queries.attempts import follow_to_open_attempt
 from govern.voting.votes.queries.links import (
     has_ended_since,
     is_link_current,
+    is_voter_now,
     list_open_vote_ids,
     may_still_vote,
     offers_paper,
@@ -119,6 +120,7 @@ VOTE_LINKS = VoteLinks(
     has_ended_since=has_ended_since,
     follow=follow_to_open_attempt,
     find_voter=find_voting_appointment,
+    is_voter_now=is_voter_now,
     mail_new=mail_new_link,
     offers_paper=offers_paper,
 )

@@ -3,18 +3,20 @@
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import exists, select
+from sqlalchemy import exists, or_, select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor
+from govern.kernel.actor import VOTING_ROLES, Actor
 from govern.kernel.errors import RuleBrokenError
-from govern.people.accounts.models import SignInLink
+from govern.people.accounts.models import Appointment, SignInLink
 from govern.people.accounts.queries.signed_in import find_actor
+from govern.people.accounts.queries.validity import stands_on
 from govern.services.attachments.models import Attachment
 from govern.services.audit.models import AuditEntry
+from govern.services.cluster.queries import today_here
 from govern.voting.votes import signals
-from govern.voting.votes.models import Proxy, Vote
+from govern.voting.votes.models import Elector, Proxy, Vote
 from govern.voting.votes.queries.ballots import find_own_elector
 from govern.voting.votes.queries.reminders import list_open_votes
 from govern.voting.votes.rules.access import may_cast_ballot
@@ -101,6 +103,16 @@ def may_still_vote(actor: Actor, vote: Vote) -> bool:
     except RuleBrokenError:
         return _carries_proxy(actor, vote)
     return True
+
+
+def is_voter_now(user_id: int) -> bool:
+    """Tell whether an open vote has the person's member or seat on its roll, or they hold a proxy for one."""
+    open_ids = list_open_vote_ids()
+    voting = (Appointment.user_id == user_id, Appointment.role.in_(VOTING_ROLES), stands_on(today_here()))
+    is_theirs = or_(Elector.member_id == Appointment.member_id, Elector.seat_id == Appointment.seat_id)
+    is_on_roll = exists().where(Elector.vote_id.in_(open_ids), is_theirs, *voting)
+    has_proxy = exists().where(Proxy.vote_id.in_(open_ids), Proxy.holder_id == user_id, Proxy.revoked_at.is_(None))
+    return bool(db.session.scalar(select(is_on_roll | has_proxy)))
 
 
 def _carries_proxy(actor: Actor, vote: Vote) -> bool:
