@@ -131,7 +131,7 @@ def _declare(record: Record, name: str) -> None:
 
 
 def adopt_bylaws(record: Record) -> None:
-    note_setup(SetupStep.RULES)
+    note_setup(SetupStep.STATUTES)
     for code, bylaw in BYLAWS.items():
         record.profiles[code] = store_version(
             record.world.staff(),

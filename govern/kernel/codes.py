@@ -5,15 +5,14 @@ from textwrap import wrap
 
 from govern.kernel.texts import plain_words
 
-LONGEST_STEM = 16
-"""Leaves room for a number within the 20 characters of a code."""
+ROOM_FOR_NUMBER = 4
 
 
-def make_code(name: str, taken: Iterable[str]) -> str:
+def make_code(name: str, taken: Iterable[str], *, longest: int = 20) -> str:
     """Return a code such as BOARD, or BOARD-2 where that is ``taken`` in capitals or small letters."""
     words = " ".join(word for word in plain_words(name) if word.isascii())
     # A name in another script leaves no word.
-    first_words = wrap(words or "code", LONGEST_STEM)[0]
+    first_words = wrap(words or "code", longest - ROOM_FOR_NUMBER)[0]
     stem = "-".join(first_words.upper().split())
     used = {code.upper() for code in taken}
     code = stem

@@ -111,6 +111,8 @@ class Meeting(CorrectableTitle, Model):
     unreached: Mapped[str] = mapped_column(default="", server_default="")
     second_call_after: Mapped[int | None]
     second_call_at: Mapped[datetime | None] = mapped_column(Instant)
+    # The whole meeting is a second call, because one on an earlier day had no quorum.
+    reconvened: Mapped[bool] = mapped_column(default=False, server_default=false())
     current_item_id: Mapped[int | None]
     # What approved minutes of version 2 say beside the rows (``queries.seal.facts_of``); None in version 1.
     sealed_facts: Mapped[str | None]

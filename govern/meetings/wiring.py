@@ -36,7 +36,6 @@ from govern.meetings.routes.item_papers import PAPERS
 from govern.meetings.routes.old_minutes import OLD_PAPERS
 from govern.meetings.rules.document import ENCLOSED_MINUTES, MINUTES_FILE
 from govern.meetings.rules.old_minutes import OLD_MINUTES
-from govern.meetings.rules.voting import find_named_purpose
 from govern.pending import pending_items, rare_items
 from govern.people.accounts.signals import (
     accepted_early,
@@ -56,6 +55,7 @@ from govern.services.documents.signals import kinds
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import enclosures, premises
 from govern.tasks.signals import given_by_mistake, guarded_sources, minuted_line, minuted_wrongly, missed_goals_changed
+from govern.voting.bylaws.rules.purposes import find_named_purpose
 from govern.voting.votes.routes.page_parts import PagePart
 from govern.voting.votes.signals import (
     annulled,

@@ -12,9 +12,7 @@ from govern.moving_in.kinds.offices import OFFICES, is_any_elected_on_paper
 from govern.moving_in.kinds.open_items import OPEN_ITEMS
 from govern.moving_in.kinds.tasks import TASKS
 from govern.moving_in.routes.blueprint import bp
-from govern.moving_in.routes.checklist import list_steps
 from govern.moving_in.signals import TableKind, table_kinds
-from govern.overview.signals import moving_in_checklist
 from govern.paper_decisions.signals import draft_kinds, taken_back
 from govern.people.accounts.signals import any_elected
 from govern.services.jobs.signals import daily_jobs
@@ -33,7 +31,6 @@ def register(app: Flask) -> None:
     any_elected.connect(app, is_any_elected_on_paper)
     daily_jobs.fill(app, {"moving_in.drop_uploads": drop_forgotten_uploads})
     draft_kinds.fill(app, {"election": ELECTION})
-    moving_in_checklist.fill(app, list_steps)
     taken_back.connect(app, follow_paper_vote)
     # A feature that is left out has no pages, and so no table either.
     table_kinds.fill(app, {kind.key: kind for kind in KINDS if kind.list_page in app.view_functions})

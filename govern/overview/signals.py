@@ -30,5 +30,3 @@ confidential_holdings: Signal[[Actor, int], Sequence[Holding]] = Signal()
 """Asks what else a leaving member (by key) holds that this reader may know of. It is shown, and never logged."""
 searches: KeyedSlot[str, Callable[[Actor, Search], HitGroup]] = KeyedSlot()
 """What each higher package finds for a search, by the kind of its hits."""
-moving_in_checklist: Slot[Callable[[], Sequence[object]]] = Slot()
-"""Returns the steps of moving in, as the template ``moving_in/checklist.html`` draws them."""

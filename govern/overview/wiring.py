@@ -5,7 +5,7 @@ from flask import Flask
 from govern.finance.dues.handlers.decisions import adopt_tariffs, withdraw_tariffs
 from govern.finance.dunning.signals import exclusions_proposed
 from govern.finance.ledger.signals import period_closed
-from govern.overview.handlers.admissions import propose_admission
+from govern.overview.handlers.admissions import is_admitted_by_assembly, propose_admission
 from govern.overview.handlers.annulments import end_tasks
 from govern.overview.handlers.closings import keep_accounts
 from govern.overview.handlers.composition import answer_shortfall
@@ -29,7 +29,7 @@ from govern.overview.routes.shelf import SHELF
 from govern.overview.routes.summaries import send_summaries
 from govern.pending import list_rare_items, pending_items
 from govern.people.members.handlers import decide_application, release_application
-from govern.people.members.signals import admission_proposer, shortfall
+from govern.people.members.signals import admission_proposer, assembly_admits, shortfall
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks, object_names, readable_objects
 from govern.services.cluster.signals import has_amounts, next_setup_page
@@ -57,6 +57,7 @@ def register(app: Flask) -> None:
     meeting_items.fill(app, select_meeting_items)
     source_links.fill(app, {"decision": decision_href})
     admission_proposer.fill(app, propose_admission)
+    assembly_admits.fill(app, is_admitted_by_assembly)
     shortfall.connect(app, answer_shortfall)
     exclusions_proposed.connect(app, propose_exclusions)
     # Dues and members stand below votes, and cannot connect to its signals themselves.

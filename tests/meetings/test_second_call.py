@@ -2,15 +2,20 @@
 
 from datetime import timedelta
 
+import lxml.html
 import pytest
 
-from govern.meetings.actions.recording import record_planned
+from govern.extensions import db
+from govern.kernel import clock
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.recording import record_held, record_planned
 from govern.meetings.models import Correction
 from govern.meetings.queries.seal import facts_of, read_whole
-from govern.voting.bylaws.rules.terms import Terms
+from govern.voting.bylaws.rules.terms import SecondCall, Terms
+from govern.voting.votes.models import Decision
 from govern.voting.votes.rules.minuted import Shortfall
 from tests.support.assembly import ORDINARY
-from tests.support.edits import seen
+from tests.support.edits import opened, save, seen
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START
 from tests.support.moving_in import stored
@@ -20,6 +25,7 @@ from tests.support.paper_assembly import PaperAssembly
 pytestmark = pytest.mark.ci
 
 HALF_PAST = START + timedelta(minutes=30)
+UNANNOUNCED = "The notice of this meeting did not announce a second call."
 SAID = "The decision was taken at the second call."
 
 
@@ -86,13 +92,85 @@ def test_a_time_that_is_too_early_is_refused_here_and_as_the_opening(hall):
     assert hall.meeting.second_call_at == HALF_PAST
 
 
-def test_there_is_no_tick_where_the_notice_announced_no_second_call(hall):
+def test_statutes_that_were_entered_after_the_meeting_give_it_their_second_call_and_proxies(hall):
+    hall.adopt("ordinary", Terms())
+    hall.call()
+    write_up(hall)
+    page = hall.get("~/minutes/edit")
+    assert not has(page, "second-call-form")
+    assert hall.tick_second_call().status_code == 422
+
+    with hall.at():
+        [way] = lxml.html.fromstring(page.text).xpath("//*[@id='no-second-call']/a/@href")
+        back = save(hall.staff, opened(hall.staff, way), second_call="30 0", proxies="1")
+    assert back.location == f"{hall.page}/minutes/edit"
+    assert hall.give_proxy("jon", "hana").status_code == 303
+    assert hall.tick_second_call().status_code == 303
+    hall.write()
+
+    assert UNANNOUNCED in text_in(hall.get("~/decisions", hall.chair()), "second-call")
+    hall.confirm()
+    assert hall.quorum() == (4, 9, 0)
+    assert [(result.second_call, result.shortfalls) for result in hall.results()] == [(True, [])]
+    hall.circulate()
+    assert UNANNOUNCED in text_in(hall.get("~/minutes"), "main")
+
+
+def test_a_second_call_that_was_not_announced_cannot_be_opened_in_the_room(hall):
     hall.adopt("ordinary", Terms())
     hall.call()
     hall.adopt("ordinary", ORDINARY)
+    hall.at(31)
+    hall.post("~/second-call")
+    assert hall.meeting.second_call_at is None
+
+
+def test_a_meeting_that_is_called_as_the_second_says_so_and_needs_that_quorum(hall):
+    hall.adopt("ordinary", Terms(second_call=SecondCall(after_days=7)))
+    assert 'name="reconvened"' in hall.get("~/call").text
+    box = Mailbox()
+    with clock.frozen_at(START - timedelta(days=10)):
+        call_meeting(hall.house["staff"], hall.meeting, reconvened=True)
+        db.session.commit()
+        notices = box.take()
+    assert notices
+    assert all("This meeting is the second call" in mail.shown for mail in notices)
+
+    hall.tick("hana", "owen", "grace")
+    assert hall.quorum() == (3, 9, 0)
+    hall.count(3, "Put to the vote", yes=2, no=1)
+    assert [decision.outcome for decision in stored(Decision)] == ["adopted"]
+    hall.circulate()
+    assert "The meeting was held on second call." in text_in(hall.get("~/minutes"), "main")
+
+
+def test_a_second_meeting_can_be_ticked_afterwards_until_a_decision_is_confirmed(hall):
+    hall.adopt("ordinary", Terms(second_call=SecondCall(after_days=7)))
+    hall.call()
     write_up(hall)
-    assert not has(hall.get("~/minutes/edit"), "second-call-form")
-    assert hall.tick_second_call().status_code == 422
+    assert hall.quorum() == (3, 9, 5)
+    assert has(hall.get("~/minutes/edit"), "second-call-form")
+    hall.tick_second_call()
+    hall.write()
+    assert has(hall.get("~/decisions", hall.chair()), "second-call")
+    hall.confirm()
+
+    assert [(result.second_call, result.shortfalls) for result in hall.results()] == [(True, [])]
+    assert hall.tick_second_call(second_call="").status_code == 422
+
+
+@pytest.mark.parametrize(("days_before", "is_refused"), [(6, True), (7, False)])
+def test_a_second_meeting_waits_for_the_days_of_the_statutes(hall, days_before, is_refused):
+    hall.adopt("ordinary", Terms(second_call=SecondCall(after_days=7)))
+    hall.call()
+    write_up(hall)
+    first = START - timedelta(days=days_before)
+    times = {"starts_at": first, "ends_at": first + timedelta(hours=1)}
+    with hall.at():
+        record_held(hall.house["staff"], hall.meeting.body, title="First call", place="Hall", people=[], **times)
+    db.session.commit()
+    assert hall.tick_second_call().status_code == (422 if is_refused else 303)
+    assert hall.meeting.reconvened is not is_refused
 
 
 @pytest.mark.parametrize("ticked", [True, False])

@@ -114,8 +114,7 @@ def test_an_only_rule_is_chosen_and_one_of_two_is_not(app, house):
 def test_each_save_leads_to_the_next_step(app, at_d):
     factories.cluster(extras="")
     secretary = app.test_client().as_user(factories.staff(), "staff")
-    assert "Choose other features" in text_in(secretary.get("/"), "setup")
-    answer = secretary.post("/set-up/past/is_new", data={"asked": "extras", "extras": ["standards"]})
+    answer = secretary.post("/set-up/past/is_new", data={"extras": ["standards"]})
     assert answer.location == "/move-in/tables/members"
     assert leads_to(secretary.get("/"), "/standards/")
 
@@ -123,7 +122,6 @@ def test_each_save_leads_to_the_next_step(app, at_d):
     assert secretary.get(preview).text.count("no figure is given") == 1, "practices have no beds"
     assert secretary.post(preview).location == "/members/invitations"
     assert "Next: Invite voting representatives" in flashed(secretary.get("/members/invitations"), "info")
-    assert "of 7 done" in text_in(secretary.get("/"), "setup")
 
 
 def test_no_verdict_from_old_figures_or_in_the_first_days(app, at_d):

@@ -9,6 +9,8 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
+from govern.people.bodies.actions.bodies import add_body
+from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.applications import appeal, conclude, propose_appeal, tell_applicant
 from govern.people.members.actions.by_laws import set_by_laws
@@ -19,14 +21,16 @@ from govern.people.members.rules.admission import ApplicationState, state_of
 from govern.people.members.rules.by_laws import ByLaws
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.models import Cluster
-from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
+from govern.voting.bylaws.actions.versions import ProfileDraft, adopt_ordinary, store_version
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import factories
 from tests.support import membership as board
-from tests.support.mailbox import send_all
+from tests.support.mailbox import Mailbox, send_all
+from tests.support.pages import has
+from tests.support.statutes import answer_statutes
 from tests.support.votes import cast_ballot
 
 pytestmark = pytest.mark.ci
@@ -199,3 +203,29 @@ def test_the_day_to_appeal_stays_as_it_was_told(refused):
     with clock.frozen_at(clock.now() + timedelta(days=30)):
         appeal(SYSTEM, found, grounds="The licence is there.")
     assert state_of(found) is ApplicationState.APPEALED
+
+
+def test_where_the_assembly_admits_it_votes_and_its_refusal_is_final(app, house):
+    adopt_ordinary(SYSTEM, db.session.get(Body, house["board"]))
+    add_body(SYSTEM, name="Assembly", kind=BodyKind.ASSEMBLY)
+    db.session.commit()
+    client = board.browse(app, house)
+    answer_statutes(client, admits="assembly")
+    address, vote_id = board.brought_to_the_board(app, house)
+    vote = get_vote_detail(vote_id)
+    assert (vote.body_kind, vote.text.split(" Bright")[0]) == (BodyKind.ASSEMBLY, "The assembly admits")
+
+    application = db.session.scalar(select(Application))
+    key = application.id
+    conclude(SYSTEM, application, outcome="rejected", decision="2026-001", on=board.TODAY, appeal=False)
+    db.session.commit()
+    # What the statutes say later does not open an appeal against this decision.
+    answer_statutes(client, admits="board")
+    box = Mailbox()
+    client.post(f"/members/applications/{key}/answer", data={"reasons": "No licence was shown."})
+
+    answer = box.take()[-1]
+    assert "The assembly's decision is final." in answer.shown
+    assert not has(app.test_client().get(address), "appeal")
+    app.test_client().post(f"{address}/appeal", data={"grounds": "We have one."})
+    assert db.session.get(Application, key).appealed_on is None

@@ -8,17 +8,14 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.dues.actions.tariffs import adopt_tariff
-from govern.kernel.actor import SYSTEM, Capacity, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.overview.rules.setup import SetupCounts, SetupStep, list_open_steps
 from govern.people.accounts.models import Appointment
-from govern.people.members.models import Member
 from govern.services.audit.models import AuditEntry
 from govern.services.cluster.actions import change_profile, end_department, import_holidays
 from govern.services.cluster.models import Cluster, Department, Holiday
 from govern.services.cluster.queries import list_holidays
 from govern.services.cluster.rules.holidays import HolidayDraft, parse_holidays
-from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from tests.support import factories
 from tests.support.edits import seen
 from tests.support.pages import refusal
@@ -161,11 +158,11 @@ def test_the_same_day_twice_in_a_pasted_list_is_one(app):
 
 
 def test_departments_are_added_renamed_staffed_and_ended(petra):
-    new = {"name": "Department of Health", "code": "Health", "silence": "agrees"}
+    new = {"name": "Department of Health", "silence": "agrees"}
     assert petra.post("/settings/departments/new", data=new).status_code == 303
     assert petra.post("/settings/departments/new", data=new).status_code == 422
     department = db.session.scalars(select(Department)).one()
-    assert department.code == "health"
+    assert department.code == "department-of-health"
     key = department.id
     page = petra.get("/settings/departments").text
     assert "Vacant" in page
@@ -199,81 +196,3 @@ def test_a_department_ends_once(app):
     end_department(actor, department, on=date(2026, 11, 20), reason="Merged")
     with pytest.raises(RuleBrokenError, match="This department's role ended on Fri 20 Nov 2026"):
         end_department(actor, department, on=date(2026, 11, 21), reason="Merged")
-
-
-EMPTY = SetupCounts(
-    has_profile=False,
-    holidays=0,
-    has_chosen_extras=False,
-    categories_without_college=0,
-    members=0,
-    members_without_delegate=0,
-    tariffs=0,
-    senders=0,
-    bodies=0,
-    voting_rules=0,
-    departments=0,
-)
-FULL = SetupCounts(
-    has_profile=True,
-    holidays=1,
-    has_chosen_extras=True,
-    categories_without_college=0,
-    members=3,
-    members_without_delegate=0,
-    tariffs=1,
-    senders=1,
-    bodies=1,
-    voting_rules=1,
-    departments=1,
-)
-
-
-def test_steps_follow_from_what_there_is():
-    assert [state.step for state in list_open_steps(EMPTY, frozenset())] == [
-        step for step in SetupStep if step != "categories"
-    ]
-    assert list_open_steps(FULL, frozenset()) == []
-    assert [state.step.value for state in list_open_steps(EMPTY, frozenset(SetupStep) - {"people"})] == ["people"]
-
-
-def steps(client):
-    card = client.get("/").text.partition('id="setup"')[2].partition("</ul>")[0]
-    return [path.partition("?")[0] for path in re.findall(r'class="t" href="([^"]+)', card)]
-
-
-def test_home_of_an_empty_cluster_says_what_to_do_next(petra):
-    first = steps(petra)
-    assert (len(first), first[0], first[-1]) == (7, "/move-in/tables/members", "/settings/holidays")
-    for step in ("holidays", "tariff", "departments"):
-        assert petra.post(f"/set-up/{step}/skip").status_code == 303
-    assert petra.post("/set-up/members/skip").status_code == 404
-    assert len(steps(petra)) == 4
-    edit(petra, "/settings/profile", PROFILE)
-    college = factories.college()
-    category = factories.category(in_college=college)
-    factories.member(category)
-    body = factories.body()
-    rule = {
-        "criteria": [
-            {"name": "votes", "count": "heads", "base": "cast", "threshold": "1/2", "comparison": "more_than"}
-        ],
-        "quorum": [],
-    }
-    store_version(
-        SYSTEM,
-        ProfileDraft(
-            code="R1",
-            name="Rule",
-            body=body,
-            rule=rule,
-            counting="heads",
-            opening_days=1,
-            review_days=0,
-            source="Statutes",
-            in_force_from=date(2020, 1, 1),
-        ),
-    )
-    assert steps(petra) == ["/members/invitations"]
-    factories.delegate(db.session.scalars(select(Member)).one())
-    assert steps(petra) == []

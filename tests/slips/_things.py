@@ -180,7 +180,7 @@ THINGS = {
     ),
     "cluster.new_department": labelled(
         "department",
-        Way("/settings/departments/new", name=TYPO, code="x1"),
+        Way("/settings/departments/new", name=TYPO),
         "/settings/departments",
         "/settings/departments/{id}",
     ),

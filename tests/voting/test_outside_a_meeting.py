@@ -5,12 +5,8 @@ import pytest
 from govern.extensions import db
 from govern.kernel.errors import InputError
 from govern.overview.mails import tell_results
-from govern.overview.queries.setup import read_setup
 from govern.overview.rules.verification.bundle import verify
-from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.actions.versions import adopt_ordinary
-from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.votes.actions.calls import open_call
 from govern.voting.votes.actions.declaring import declare
@@ -20,11 +16,11 @@ from govern.voting.votes.queries.votes import get_vote, get_vote_detail
 from govern.voting.votes.rules.room import InMeeting, Room
 from tests.support import votes as story
 from tests.support.audit import seal_all
-from tests.support.edits import post_seen
 from tests.support.mailbox import Mailbox
 from tests.support.motions import fields_of
-from tests.support.moving_in import faults_of_check, stored
+from tests.support.moving_in import faults_of_check
 from tests.support.pages import text_in
+from tests.support.statutes import answer_statutes
 from tests.support.votes import ABSTAIN, NO, YES, cast_ballot
 
 pytestmark = pytest.mark.ci
@@ -113,16 +109,6 @@ def test_setting_up_asks_once_and_new_rules_follow_the_answer(app, house):
     adopt_ordinary(house.staff, house.assembly)
     clerk = app.test_client().as_user(house.staff_user, "staff")
     db.session.commit()
-    address = "/votes/rules/set-up"
-    assert read_setup(today_here()).is_open("rules")
-    assert "Quorum: at least half" in text_in(clerk.get(address), "body-1")
-    assert post_seen(clerk, address, {"outside_1": "never"}).status_code == 422
-    assert post_seen(clerk, address, {"outside_1": "all_agree", "notice_1": "15"}).status_code == 303
-    for _press in range(2):
-        assert post_seen(clerk, address, {"outside_1": "all_agree"}).status_code == 303
-    assert [terms_of(rule).outside_meeting for rule in stored(RuleProfile)] == ["same", "all_agree"]
-    assert "outside" not in stored(RuleProfile)[0].terms
-    assert stored(RuleProfile)[0].body.notice_days == 15
-    assert not read_setup(today_here()).is_open("rules")
+    answer_statutes(clerk, outside="all_agree")
     for like, proposed in (("budget", "all_agree"), ("election", "advice")):
         assert fields_of(clerk.get(f"/votes/rules/new?like={like}"))["outside_meeting"] == proposed

@@ -19,7 +19,6 @@ from govern.finance.invoices.rules.access import may_manage_billing, may_name_or
 from govern.finance.invoices.rules.sender import SEPA_CURRENCY
 from govern.finance.invoices.rules.tax import rate_text
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.services.cluster.routes.setting_up import to_next_step
 from govern.services.documents.routes.copies import send_copy, send_print
 from govern.services.files.routes import send
 from govern.services.files.rules.uploads import XML
@@ -94,5 +93,5 @@ def billing() -> Response:
     ):
         if before.pay_to and sender_on(today).pay_to not in ("", before.pay_to):
             return redirect(url_for("dues.new_account"), code=303)
-        return to_next_step("billing", url_for("invoices.billing"))
+        return redirect(url_for("invoices.billing"), code=303)
     return page("invoices/billing.html", form=form, known=list_billings(), sepa=get_cluster().currency == SEPA_CURRENCY)

@@ -14,10 +14,11 @@ from govern.meetings.actions.holder_lines import put_on_list
 from govern.meetings.actions.invited import update_list
 from govern.meetings.actions.locks import lock_prepared, lock_unsealed
 from govern.meetings.actions.missed_goals import update_missed_goals_item
+from govern.meetings.actions.reconvening import check_reconvened, set_reconvened
 from govern.meetings.actions.revisions import note_revision
 from govern.meetings.models import Meeting
 from govern.meetings.queries.attendance import list_attendance, list_invited, list_lines
-from govern.meetings.queries.bylaws import second_call_after
+from govern.meetings.queries.bylaws import first_meeting_lacks_statutes, second_call_after
 from govern.meetings.queries.meetings import day_of_meeting, list_items
 from govern.meetings.queries.notice import Notice, agenda_given_at, days_asked, list_waits, plan_notice
 from govern.meetings.queries.participants import Addressee, list_without_delegate
@@ -41,18 +42,28 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.actions.notices import begin_notice
 from govern.services.notifications.queries import list_unsent_addresses
+from govern.voting.bylaws.queries.statutes import statutes_missing_error
 from govern.voting.votes.actions.preparing import announce_vote
 
 
-def call_meeting(actor: Actor, meeting: Meeting, *, short_notice: str = "", posted: PostedNotice | None = None) -> None:
+def call_meeting(
+    actor: Actor,
+    meeting: Meeting,
+    *,
+    short_notice: str = "",
+    posted: PostedNotice | None = None,
+    reconvened: bool = False,
+) -> None:
     """Call the meeting: fix its agenda, announce its votes, fill the attendance list and queue the notice.
 
     Refuse an empty agenda, a meeting with nobody to invite, and fewer days of notice than the by-laws ask for unless
     ``short_notice`` gives the reason, which stays on the record. The actor is recorded as confirming that the agenda
     has nothing that competitors must decide alone. ``posted``: an earlier notice outside Govern, from which the days
-    are counted.
+    are counted. ``reconvened``: it is the second call of a meeting that had no quorum.
     """
     lock_prepared(meeting)
+    if first_meeting_lacks_statutes(meeting.body_id):
+        raise statutes_missing_error()
     items = list_items(meeting.id)
     if posted is not None:
         check_posted_notice(posted, today=today_here(), meets_on=day_of_meeting(meeting))
@@ -74,6 +85,7 @@ def call_meeting(actor: Actor, meeting: Meeting, *, short_notice: str = "", post
     for vote, _item, _motion in list_prepared(meeting.id):
         if vote.announced_at is None:
             announce_vote(actor, vote, expires_at=vote.expires_at, with_agenda=True)
+    set_reconvened(actor, meeting, reconvened=reconvened)
     meeting.called_at = clock.now()
     meeting.called_by = actor.signature
     meeting.competition_confirmed_by = actor.signature
@@ -205,6 +217,7 @@ def move_meeting(  # noqa: PLR0913 - what can move
     meeting.ends_at = ends_at
     meeting.place = place.strip()
     meeting.mode = mode
+    check_reconvened(meeting)
     after = _time_and_place(meeting)
     if after == before and dial_in.strip() == meeting.dial_in:
         return

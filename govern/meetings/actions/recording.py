@@ -16,6 +16,7 @@ from govern.meetings.actions.locks import lock_prepared
 from govern.meetings.actions.planning import plan_meeting
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.queries.attendance import list_lines
+from govern.meetings.queries.bylaws import first_meeting_lacks_statutes
 from govern.meetings.queries.meetings import day_of_meeting, list_items
 from govern.meetings.queries.participants import list_participants
 from govern.meetings.queries.votes import words_to_vote
@@ -26,6 +27,7 @@ from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
+from govern.voting.bylaws.queries.statutes import statutes_missing_error
 
 
 def record_held(  # noqa: PLR0913 - what is known of such a meeting
@@ -53,6 +55,8 @@ def record_planned(actor: Actor, meeting: Meeting, people: Sequence[tuple[str, s
     lock_prepared(meeting)
     if not meeting.has_passed_uncalled:
         raise InputError(_("This meeting has not taken place yet. Schedule it instead of recording it."))
+    if first_meeting_lacks_statutes(meeting.body_id):
+        raise statutes_missing_error()
     # The body can read the agenda from now on, as after a call.
     vote_texts = words_to_vote(meeting.id)
     for item in list_items(meeting.id):

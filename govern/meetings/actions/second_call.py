@@ -11,6 +11,7 @@ from govern.meetings.actions.attendance import refresh_open_pages
 from govern.meetings.actions.corrections import add_own_correction
 from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.actions.locks import lock_unapproved
+from govern.meetings.actions.reconvening import set_reconvened
 from govern.meetings.actions.roll_calls import (
     check_second_call_unfixed,
     retake_second_call,
@@ -77,6 +78,23 @@ def state_second_call(
         add_own_correction(actor, meeting, what)
     refresh_open_pages(meeting)
     record(actor, "meeting.second_call", "meeting", meeting.id, before=before, after=after)
+    ask_to_confirm(meeting)
+
+
+def state_reconvened(actor: Actor, meeting: Meeting, *, reconvened: bool) -> None:
+    """Say afterwards whether the meeting was the second call of one on an earlier day."""
+    lock_unapproved(meeting)
+    if not is_afterwards(meeting):
+        raise RuleBrokenError(_("The meeting is still in progress. Select “End the meeting” first."))
+    if reconvened == meeting.reconvened:
+        return
+    set_reconvened(actor, meeting, reconvened=reconvened)
+    if meeting.minutes_state is MinutesState.CIRCULATED:
+        what = (
+            _("The meeting was held on second call.") if reconvened else _("The meeting was not held on second call.")
+        )
+        add_own_correction(actor, meeting, what)
+    refresh_open_pages(meeting)
     ask_to_confirm(meeting)
 
 

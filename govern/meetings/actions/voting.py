@@ -98,7 +98,7 @@ def put_to_vote(  # noqa: PLR0913 - what is said when a vote opens
         called_at = agenda_given_at(meeting)
     else:
         called_at = words_given_at(meeting, vote.announced_at)
-    held = InMeeting(room, since_start, waives_notice)
+    held = InMeeting(room, since_start, waives_notice, meeting.reconvened)
     open_in_room(actor, vote, held, called_at=called_at, recusals=recusals)
     take_up(item)
     return vote

@@ -184,6 +184,7 @@ class CallForm(CompetitionForm, PostedNoticeFields):
     """The call; the reason is needed for a short notice (a by-law)."""
 
     short_notice = TextAreaField(_l("Reason for the shorter notice"), validators=[Length(max=LONGEST_NOTE)])
+    reconvened = BooleanField(_l("This is the second call, because the first had no quorum"))
 
 
 class ReasonForm(FlaskForm):

@@ -3,6 +3,9 @@
 from collections.abc import Sequence
 from datetime import date
 
+from sqlalchemy import exists, select
+
+from govern.extensions import db
 from govern.kernel.texts import fold
 from govern.meetings.models import Meeting
 from govern.meetings.queries.meetings import day_of_meeting
@@ -16,6 +19,7 @@ from govern.voting.bylaws.queries.profiles import (
     list_motion_rules,
     terms_of,
 )
+from govern.voting.bylaws.queries.statutes import are_statutes_confirmed
 from govern.voting.votes.rules.room import minutes_to_second_call
 
 ORDINARY = "ordinary"
@@ -28,6 +32,16 @@ def rules_of(body_id: int) -> Sequence[RuleProfile]:
     ordinary_id = ordinary.id if ordinary else None
     rules = list_motion_rules(body_id, today, with_secret=True)
     return sorted(rules, key=lambda rule: (rule.id != ordinary_id, fold(rule.shown_name)))
+
+
+def first_meeting_lacks_statutes(body_id: int | None = None) -> bool:
+    """Return whether the body, or any, has not met yet, and nobody has seen the rules by which it would decide."""
+    if are_statutes_confirmed():
+        return False
+    has_met = exists().where(Meeting.called_at.is_not(None))
+    if body_id is not None:
+        has_met = has_met.where(Meeting.body_id == body_id)
+    return not db.session.scalar(select(has_met))
 
 
 def list_rules(meeting: Meeting, day: date | None = None) -> list[RuleProfile]:
@@ -44,12 +58,26 @@ def list_rules(meeting: Meeting, day: date | None = None) -> list[RuleProfile]:
 def second_call_after(meeting: Meeting, rules: Sequence[RuleProfile] | None = None) -> int:
     """Return the minutes from the start until the meeting may be opened on second call, or 0 if it has none."""
     # What the notice announced holds, whatever the rules say by now.
-    if meeting.second_call_after is not None:
+    if meeting.second_call_after:
         return meeting.second_call_after
+    # One that it did not announce can only be stated afterwards, under statutes that were entered late.
+    if meeting.second_call_after == 0 and not meeting.is_over:
+        return 0
     if rules is None:
         rules = list_rules(meeting)
     waits = [minutes_to_second_call(terms_of(rule)) for rule in rules]
     return min((wait for wait in waits if wait), default=0)
+
+
+def days_to_reconvene(meeting: Meeting, rules: Sequence[RuleProfile] | None = None) -> int | None:
+    """Return how many days after a meeting without a quorum another can be its second call; None if none can."""
+    ordinary = choose_for(ORDINARY, list_rules(meeting) if rules is None else rules)
+    call = terms_of(ordinary).second_call if ordinary else None
+    return call.after_days if call and not call.after_minutes else None
+
+
+def has_second_call(meeting: Meeting, rules: Sequence[RuleProfile]) -> bool:
+    return second_call_after(meeting, rules) > 0 or days_to_reconvene(meeting, rules) is not None
 
 
 def most_proxies(meeting: Meeting, rules: Sequence[RuleProfile] | None = None) -> int:

@@ -163,7 +163,8 @@ class DecisionChecker:
         terms = terms_of(profile)
         rule = read_rule(profile.rule)
         second_call_at = self.meeting.second_call_at
-        on_second_call = second_call_at is not None and is_second_call(terms, second_call_at - self.meeting.starts_at)
+        waited = second_call_at - self.meeting.starts_at if second_call_at else None
+        on_second_call = is_second_call(terms, waited, reconvened=self.meeting.reconvened)
         if on_second_call:
             rule = rule_of_call(rule, terms, call=2)
 

@@ -247,7 +247,7 @@ def _draw_up(
         counting = profile.counting
         terms = terms_of(profile)
         rule = read_rule(profile.rule)
-        if is_second_call(terms, _waited_for_second_call(meeting)):
+        if is_second_call(terms, _waited_for_second_call(meeting), reconvened=meeting.reconvened):
             # On second call the rule has its lower quorum.
             rule = rule_of_call(rule, terms, call=2)
     moment = roll_time(meeting) if at_start else _counting_time(meeting)

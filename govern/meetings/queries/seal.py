@@ -120,6 +120,10 @@ def facts_of(minutes: Minutes) -> dict[str, Any]:
     facts["said_once"] = True
     if meeting.moves and meeting.moves == meeting.same_day_moves:
         facts["kept_its_day"] = True
+    if meeting.reconvened:
+        facts["reconvened"] = True
+    if meeting.second_call_at and meeting.second_call_after == 0:
+        facts["second_call_unannounced"] = True
     facts |= facts_of_notice(meeting)
     if closed := [line.item.position for line in minutes.lines if line.confidential]:
         # Whoever passes the minutes on must see this. Minutes that were sealed without the key keep their words.

@@ -13,7 +13,7 @@ from govern.meetings.actions.calling import call_meeting, cancel_meeting, state_
 from govern.meetings.actions.deleting import delete_meeting, deletion_of_meeting
 from govern.meetings.forms.planning import CallForm, PostedNoticeForm, ReasonForm
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.queries.bylaws import second_call_after
+from govern.meetings.queries.bylaws import days_to_reconvene, first_meeting_lacks_statutes, second_call_after
 from govern.meetings.queries.floor import list_unanswered_nominees
 from govern.meetings.queries.item_lines import ItemLine, list_item_lines
 from govern.meetings.queries.meetings import get_meeting
@@ -28,6 +28,7 @@ from govern.meetings.rules.planning import check_prepared
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
 from govern.services.deletions.routes import deletion_page
+from govern.voting.bylaws.routes.statutes import ask_for_statutes
 from govern.voting.votes.queries.documents import documents_by_motion
 from govern.voting.votes.queries.unreached import list_unreached
 from govern.web.access import actor, allow
@@ -39,6 +40,8 @@ from govern.web.pages import page
 @allow(may_manage_meetings, meeting=get_meeting)
 def call(meeting: Meeting) -> Response:
     """Show who gets the notice and how much notice it gives; then fix the agenda and send it."""
+    if first_meeting_lacks_statutes(meeting.body_id) and (to_statutes := ask_for_statutes()):
+        return to_statutes
     lines = list_item_lines(actor(), meeting.id)
     items = [line.item for line in lines]
     vote_texts = words_to_vote(meeting.id)
@@ -49,7 +52,7 @@ def call(meeting: Meeting) -> Response:
 
     def act() -> None:
         short_notice = form.short_notice.data or ""
-        call_meeting(actor(), meeting, short_notice=short_notice, posted=form.posted)
+        call_meeting(actor(), meeting, short_notice=short_notice, posted=form.posted, reconvened=form.reconvened.data)
 
     if submitted(form, act, _("The meeting has been called. The notice is on its way.")):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
@@ -70,6 +73,7 @@ def call(meeting: Meeting) -> Response:
         has_secret_election=bool(list_secret_elections(meeting, lines)),
         unanswered=list_unanswered_nominees(meeting.id),
         second_call=meeting.starts_at + timedelta(minutes=wait) if wait else None,
+        may_reconvene=days_to_reconvene(meeting) is not None,
         faults=list(_faults(meeting, items, vote_texts, notice)),
     )
 

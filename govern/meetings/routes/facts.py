@@ -29,7 +29,7 @@ from govern.meetings.forms.lists import read_names
 from govern.meetings.forms.marks import MarkedForm
 from govern.meetings.models import Meeting, MinutesUpload
 from govern.meetings.queries.attendance import list_attendance, list_with_movements
-from govern.meetings.queries.bylaws import second_call_after
+from govern.meetings.queries.bylaws import has_second_call
 from govern.meetings.queries.document import (
     IN_DOUBT,
     get_notes,
@@ -159,7 +159,7 @@ class FactsPage:
             # After a refusal her ticks stay, unless the files or their readers have changed.
             ticked=request.form if request.form.get("shown") == self.shown else {},
             proxies=[proxy for proxy in list_current_proxies(meeting) if proxy.accepted],
-            offers_second_call=has_decision and second_call_after(meeting, self.form.mark_forms.rules) > 0,
+            offers_second_call=has_decision and has_second_call(meeting, self.form.mark_forms.rules),
             other_day=self._find_other_day(),
         )
 

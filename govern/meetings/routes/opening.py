@@ -20,15 +20,16 @@ from govern.meetings.routes.floor_block import describe_floor
 from govern.meetings.routes.vote_block import form_prefix, show_block
 from govern.meetings.rules.competition import blocking_sentences, sensitive_words
 from govern.meetings.rules.lifecycle import Presence, is_running
-from govern.meetings.rules.voting import find_named_purpose, propose_wording
+from govern.meetings.rules.voting import propose_wording
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries.profiles import find_profile_for, get_profile, terms_of
+from govern.voting.bylaws.queries.profiles import get_profile, terms_of
 from govern.voting.secret_ballots.queries.boxes import key_ring_of
 from govern.voting.votes import signals
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.confirmed_words import list_confirmed_words
 from govern.voting.votes.queries.recusals import get_recusals, list_entered_recusals
+from govern.voting.votes.queries.rule_choice import doubt_rule
 from govern.voting.votes.queries.votes import bylaw_of_vote, get_vote, terms_of_vote
 from govern.voting.votes.routes.labels import as_advice
 from govern.voting.votes.routes.page_parts import values_of_parts
@@ -136,7 +137,7 @@ def _recused_from_withdrawn(item: AgendaItem, chosen: VoteLine | None) -> list[P
 def ask_before_opening(item: AgendaItem, chosen: VoteLine | None, form: OpeningForm) -> bool:
     """Put a question on the form, and return True, if the secretary should look again before the vote opens."""
     # Every question is put at once, because the page that comes back counts as having asked them all.
-    asked = [_ask_about_wording(item, chosen, form), _ask_about_rule(item, form), _ask_about_secrecy(chosen, form)]
+    asked = [_ask_about_wording(item, chosen, form), _ask_about_rule(form), _ask_about_secrecy(chosen, form)]
     return any(asked)
 
 
@@ -158,28 +159,19 @@ def _ask_about_wording(item: AgendaItem, chosen: VoteLine | None, form: OpeningF
     return True
 
 
-def _ask_about_rule(item: AgendaItem, form: OpeningForm) -> bool:
+def _ask_about_rule(form: OpeningForm) -> bool:
     """Put a question on the form, and return True, if the title suggests another rule than the chosen one.
 
     Statutes and budgets often have a rule of their own. The question is asked once; a second press keeps the choice.
     """
     if not isinstance(form, MotionForm):
         return False
-    purpose = find_named_purpose(text_value(form.title))
-    if purpose is None:
-        return False
-    meant = find_profile_for(purpose, today_here(), body_id=item.body_id)
-    if meant is None or meant.id == form.rule.data or form.doubted.data == str(form.rule.data):
+    doubt = doubt_rule(text_value(form.title), get_profile(form.rule.data), today_here())
+    if not doubt or form.doubted.data == str(form.rule.data):
         return False
     # The hidden field comes back with the next press, and says that this rule was asked about.
     form.doubted.data = str(form.rule.data)
-    form.form_errors.append(
-        _(
-            "The rule “%(rule)s” seems to apply to this matter. Choose that rule, or select the button again to "
-            "keep your current choice.",
-            rule=meant.name,
-        )
-    )
+    form.form_errors.append(doubt)
     return True
 
 

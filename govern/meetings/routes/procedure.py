@@ -26,7 +26,11 @@ WAYS = {
 
 def describe_quorums(meeting: Meeting, facts: Mapping[str, Any]) -> list[str]:
     """Return a paragraph for the opening and one for the second call, from the ``facts`` of the minutes."""
-    paragraphs = []
+    paragraphs: list[str] = []
+    if facts.get("reconvened"):
+        paragraphs.append(_("The meeting was held on second call."))
+    if facts.get("second_call_unannounced"):
+        paragraphs.append(_("The notice of this meeting did not announce a second call."))
     roll_calls = facts.get("roll_calls", ())
     for roll_call in roll_calls:
         paragraphs.append(f"{_name_moment(meeting, roll_call)} {_describe_figures(roll_call['quorum'])}")
@@ -49,7 +53,7 @@ def describe_quorums(meeting: Meeting, facts: Mapping[str, Any]) -> list[str]:
     if "roll_calls" in facts:
         sentences.append(_("These figures count everybody who attended all or part of the meeting."))
     sentences.append(_describe_figures(facts["quorum"]))
-    return [" ".join(sentences)]
+    return [*paragraphs, " ".join(sentences)]
 
 
 def _name_moment(meeting: Meeting, roll_call: Mapping[str, Any]) -> str:

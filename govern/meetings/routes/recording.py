@@ -14,12 +14,14 @@ from govern.meetings.actions.document import add_document, read_document
 from govern.meetings.actions.planning import change_meeting
 from govern.meetings.forms.planning import RecordForm
 from govern.meetings.models import Meeting
+from govern.meetings.queries.bylaws import first_meeting_lacks_statutes
 from govern.meetings.queries.meetings import find_meeting_on, get_meeting
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_manage_meetings
 from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.services.attachments.forms import uploads
 from govern.services.attachments.rules.uploads import MOST_AT_ONCE
+from govern.voting.bylaws.routes.statutes import ask_for_statutes
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, date_value, flash_message, run_and_flash, text_value
 from govern.web.pages import page
@@ -38,6 +40,8 @@ def take_more(endpoint: str | None, _values: dict[str, Any] | None) -> None:
 @reads_first
 def record_held() -> Response:
     """Enter a meeting that was held, with who came and its minutes; nobody is told."""
+    if first_meeting_lacks_statutes() and (to_statutes := ask_for_statutes()):
+        return to_statutes
     form = RecordForm()
     form.offer([(body.id, body.name) for body in list_bodies()])
     same_day = None

@@ -11,7 +11,8 @@ from govern.meetings.forms.attendance import SecondCallForm
 from govern.meetings.forms.times import clock_time
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.attendance import get_with_movements, list_alternates, list_with_movements, vote_now
-from govern.meetings.queries.bylaws import second_call_after
+from govern.meetings.queries.bylaws import days_to_reconvene, second_call_after
+from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.member_rows import make_member_rows
 from govern.meetings.queries.minutes import has_attendance_correction
 from govern.meetings.queries.presence import Headcount, count_for_mark, count_register
@@ -106,8 +107,13 @@ def describe_register(meeting: Meeting) -> dict[str, Any]:
     seats_without_vote -= {line.seat_id for line in count.roll if line.entitled}
 
     shown = _describe_quorum(meeting, count)
-    if shown["second_call_after"] and meeting.approved_at is None and is_afterwards(meeting):
-        shown["second_call_form"] = _make_second_call_form(meeting, shown["second_call_after"])
+    if meeting.approved_at is None and is_afterwards(meeting):
+        wait = shown["second_call_after"]
+        lacks_quorum = not all(quorum.holds for quorum in count.quorums)
+        if wait or meeting.reconvened or (lacks_quorum and days_to_reconvene(meeting) is not None):
+            shown["second_call_form"] = _make_second_call_form(meeting, wait)
+        elif is_assembly and lacks_quorum:
+            shown["statutes_since"] = day_of_meeting(meeting)
     return shown | {
         "new_holders": new_holders,
         "rows": rows,
@@ -134,7 +140,7 @@ def _make_second_call_form(meeting: Meeting, wait: int) -> SecondCallForm:
     first, second = propose_calls(meeting, wait)
     return SecondCallForm(
         formdata=None,
-        second_call=meeting.second_call_at is not None,
+        second_call=meeting.second_call_at is not None or meeting.reconvened,
         first_call=clock_time(first),
         opened=clock_time(second),
     )

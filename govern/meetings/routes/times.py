@@ -11,7 +11,7 @@ from govern.meetings.forms.attendance import RecordedTimesForm, SecondCallForm, 
 from govern.meetings.forms.times import clock_time, nearest_instant
 from govern.meetings.models import Meeting
 from govern.meetings.queries.attendance import list_with_movements
-from govern.meetings.queries.bylaws import second_call_after
+from govern.meetings.queries.bylaws import days_to_reconvene, second_call_after
 from govern.meetings.queries.meetings import day_of_meeting, get_meeting
 from govern.meetings.queries.roll_calls import list_latecomers
 from govern.meetings.routes.blueprint import bp
@@ -72,7 +72,11 @@ def state_second_call(meeting: Meeting) -> Response:
     form = SecondCallForm()
 
     def act() -> None:
-        first, second = propose_calls(meeting, second_call_after(meeting))
+        wait = second_call_after(meeting)
+        if meeting.reconvened or (not wait and days_to_reconvene(meeting) is not None):
+            second_call.state_reconvened(actor(), meeting, reconvened=form.second_call.data)
+            return
+        first, second = propose_calls(meeting, wait)
         opened_at = nearest_instant(form.opened.data, second) if form.second_call.data else None
         first_call = nearest_instant(form.first_call.data, first)
         second_call.state_second_call(actor(), meeting, opened_at, first_call=first_call)

@@ -10,10 +10,8 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.rules.competition import GuardedItem, blocking_words, names_no_subject
 from govern.meetings.rules.lifecycle import MeetingTimes, MinutesState, is_running
 from govern.voting.votes.rules.lifecycle import Room
-from govern.words import pattern_of
 
 SUB_ITEM = re.compile(r"^\d{1,2}\.\d{1,2}[.)]?\s+(\S.*)$", re.MULTILINE)
-PURPOSES = {purpose: pattern_of("meetings", purpose) for purpose in ("statutes", "budget")}
 
 
 class CountedVote(Protocol):
@@ -92,11 +90,3 @@ def is_agenda_wording(title: str, purpose: str, motion_title: str, motion_text: 
     """Return whether a motion says only what an agenda item says, in its title, its purpose or a numbered part."""
     on_agenda = [words.split() for words in (title, purpose, *SUB_ITEM.findall(purpose))]
     return motion_title.split() in on_agenda and motion_text.split() in on_agenda
-
-
-def find_named_purpose(title: str) -> str | None:
-    """Return "statutes" or "budget" if the title speaks of them: bodies usually decide these by a rule of their own."""
-    for purpose, words in PURPOSES.items():
-        if words.search(title):
-            return purpose
-    return None

@@ -11,6 +11,8 @@ from govern.finance.invoices.queries.numbering import is_numbering_confirmed
 from govern.moving_in.queries import count_imported, list_kinds
 from govern.moving_in.routes.blueprint import bp
 from govern.moving_in.rules.access import may_move_in
+from govern.overview.queries.setup import read_setup
+from govern.overview.rules.setup import SetupStep
 from govern.paper_decisions.queries import count_earlier, list_waiting
 from govern.paper_decisions.signals import draft_kinds
 from govern.people.members.queries.register import list_roll
@@ -82,4 +84,5 @@ def list_steps() -> list[Step]:
 @bp.get("/")
 @allow(may_move_in)
 def index() -> Response:
-    return page("moving_in/index.html", checklist=list_steps(), waiting=list_waiting())
+    is_on_home = read_setup(today_here()).is_open(SetupStep.RECORDS)
+    return page("moving_in/index.html", checklist=list_steps(), waiting=list_waiting(), is_on_home=is_on_home)

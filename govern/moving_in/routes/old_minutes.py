@@ -19,8 +19,6 @@ from govern.moving_in.routes.blueprint import bp
 from govern.people.bodies.queries import list_bodies
 from govern.services.attachments.forms import PapersForm, uploads
 from govern.services.attachments.rules.uploads import MOST_AT_ONCE
-from govern.services.cluster.routes.setting_up import to_next_step
-from govern.services.cluster.rules.settings import Past
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted
 from govern.web.pages import page
@@ -67,7 +65,7 @@ def check_minutes(upload: TableImport) -> Response:
     if form.validate_on_submit() and accepted(form, act):
         done = ngettext("%(num)s file imported.", "%(num)s files imported.", upload.row_count)
         flash_message(done, href=url_for("meetings.old_minutes"), href_text=_("View the imported records"))
-        return to_next_step(Past.MOVING_IN, url_for(".index"))
+        return redirect(url_for(".index"), code=303)
     return page(
         "moving_in/check_minutes.html",
         form=form,

@@ -3,18 +3,18 @@
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.rules.admission import SUBJECT, AdmissionMotion
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import choose_for, find_profile_in_force, list_in_force
+from govern.voting.bylaws.queries.statutes import ADMISSION
 from govern.voting.bylaws.rules.roll import BY_HEADS
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
+from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.subjects import SubjectDraft
-
-ADMISSION = "admission"
-"""The code of the voting rule for admissions."""
 
 APPEAL = "admission-appeal"
 """The code of the voting rule for an appeal against a refusal."""
@@ -30,10 +30,17 @@ def propose_admission(actor: Actor, proposal: AdmissionMotion) -> int:
     return prepare_vote(actor, motion, profile).id
 
 
+def is_admitted_by_assembly(vote_id: int | None) -> bool:
+    if vote_id is not None:
+        return get_body_by_id(get_vote(vote_id).body_id).kind is BodyKind.ASSEMBLY
+    rule = find_profile_in_force(ADMISSION, today_here())
+    return rule is not None and rule.body.kind is BodyKind.ASSEMBLY
+
+
 def _rule_for(proposal: AdmissionMotion) -> RuleProfile:
     """Return the cluster's own rule for this decision, or else the ordinary rule of the body that decides.
 
-    The board admits members, and the assembly hears appeals.
+    Unless the statutes say otherwise, the board admits members and the assembly hears appeals.
     """
     today = today_here()
     own_rule = find_profile_in_force(APPEAL if proposal.appeal else ADMISSION, today)

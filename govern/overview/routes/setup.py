@@ -1,7 +1,7 @@
 """The card on Home that tells whoever keeps the settings what a new installation needs next."""
 
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from flask import redirect, request, session, url_for
@@ -13,8 +13,7 @@ from govern.finance.dues.queries.unbilled import first_unbilled
 from govern.kernel.errors import NotFoundError
 from govern.overview.queries.setup import read_setup
 from govern.overview.routes.blueprint import bp
-from govern.overview.rules.setup import SKIPPABLE, Setup, SetupStep, StepState
-from govern.overview.signals import moving_in_checklist
+from govern.overview.rules.setup import SKIPPABLE, TOPICS, Setup, SetupStep, StepState
 from govern.people.installation.routes.outages import find_shown_outage
 from govern.people.installation.rules.mail_server import may_set_mail
 from govern.people.installation.rules.outages import Outage
@@ -42,18 +41,6 @@ class Way(NamedTuple):
 
 
 WAYS = {
-    SetupStep.PROFILE: Way(
-        lambda: _("Complete the profile"),
-        lambda: _("legal form and territory"),
-        "cluster.edit",
-        "building-2",
-    ),
-    SetupStep.HOLIDAYS: Way(
-        lambda: _("Add holidays"),
-        lambda: _("holidays do not count as working days for deadlines"),
-        "cluster.holidays",
-        "calendar",
-    ),
     SetupStep.CATEGORIES: Way(
         lambda: _("Set up categories"),
         lambda: _(
@@ -82,22 +69,28 @@ WAYS = {
         "coins",
     ),
     SetupStep.BILLING: Way(
-        lambda: _("Enter the bank account and address"),
-        lambda: _("shown on every invoice, so that members know where to pay"),
-        "invoices.billing",
+        lambda: _("Send invoices"),
+        None,
+        "dues.year",
         "banknote",
     ),
-    SetupStep.RULES: Way(
-        lambda: _("Compare the voting rules with your statutes"),
-        lambda: _("who votes, and what majority and quorum apply"),
-        "bylaws.set_up",
+    SetupStep.STATUTES: Way(
+        lambda: _("Say what your statutes require"),
+        lambda: _("quorum, majority, proxies and notice"),
+        "bylaws.statutes",
         "scale",
     ),
-    SetupStep.EXTRAS: Way(
-        lambda: _("Choose other features to use"),
-        lambda: _("standards, budget, accounting, government reviews and more"),
-        "cluster.extras",
-        "list-checks",
+    SetupStep.BOARD: Way(
+        lambda: _("Enter your board"),
+        None,
+        "moving_in.board",
+        "users",
+    ),
+    SetupStep.RECORDS: Way(
+        lambda: _("Import records"),
+        lambda: _("earlier decisions, minutes and unpaid invoices"),
+        "moving_in.index",
+        "history",
     ),
     SetupStep.DEPARTMENTS: Way(
         lambda: _("Add government departments"),
@@ -122,29 +115,16 @@ class SetupRow:
 def setup_cards() -> dict[str, Any]:
     """Return what Home shows of setting up and moving in: nothing to somebody who cannot change the settings."""
     if not may_change_settings(actor()):
-        return {"setup": [], "asks_past": False, "checklist": [], "lacks_members": False}
+        return {"setup": [], "lacks_members": False}
     setup = read_setup(today_here())
-    steps = setup.steps
-    checklist: Sequence[object] = []
-    if setup.past is Past.MOVING_IN:
-        checklist = moving_in_checklist.get()()
-        if setup.is_open(SetupStep.MEMBERS):
-            # The checklist begins with the members, and until then there is nobody to invite.
-            steps = [state for state in steps if state.step not in {SetupStep.MEMBERS, SetupStep.PEOPLE}]
     _remember_steps(setup)
-    rows = [_row_of(state) for state in steps]
-    cards = {
-        "setup": rows,
-        "setup_progress": "" if checklist else _describe_progress(setup),
-        "asks_past": setup.past is None,
-        "checklist": checklist,
-        "lacks_members": setup.is_open(SetupStep.MEMBERS),
-    }
-    if steps and _must_set_up_mail():
-        # It comes first, because most other steps send emails.
+    rows = [_row_of(state) for state in setup.shown]
+    if not setup.is_at_work and _must_set_up_mail():
+        # It comes first, because most other steps send emails. The rest can wait until there is room.
         why = _("invitations, invoices and notices of votes are sent by email")
         rows.insert(0, SetupRow(_("Set up email"), why, url_for("installation.mail"), icon="mail", skip=""))
-    if steps and setup.past is None:
+    cards = {"setup": rows[: len(TOPICS)], "lacks_members": setup.is_open(SetupStep.MEMBERS)}
+    if setup.past is None and not setup.is_at_work:
         offered = [extra for extra in ASKED_AT_THE_START if extra in extra_data.all() and not uses(extra)]
         cards["start_form"] = ExtrasForm(formdata=None).offer(offered)
         cards["extra_meanings"] = {extra.value: meaning for extra, (_name, meaning) in EXTRAS.items()}
@@ -155,15 +135,8 @@ def _must_set_up_mail() -> bool:
     return may_set_mail(actor()) and find_shown_outage() is Outage.NO_SERVER
 
 
-def _describe_progress(setup: Setup) -> str:
-    total = setup.total + 1 if _must_set_up_mail() else setup.total
-    return str(_("%(done)s of %(total)s done", done=setup.done, total=total))
-
-
 def _remember_steps(setup: Setup) -> None:
     steps = [state.step.value for state in setup.steps]
-    if setup.past is Past.MOVING_IN:
-        steps.append(Past.MOVING_IN.value)
     if session.get(GUIDED, []) != steps:
         session[GUIDED] = steps
 
@@ -174,51 +147,35 @@ def find_next_page(saved_step: str) -> str | None:
         return None
     setup = read_setup(today_here())
     _remember_steps(setup)
-    if setup.past is Past.MOVING_IN or saved_step == Past.MOVING_IN:
-        # Whoever moves in skips what they do not have, so Home with its two lists is the next page.
-        if saved_step == SetupStep.TARIFF:
-            return _first_invoices_page()
-        return url_for("overview.home")
     if not setup.steps:
         flash_message(_("Your cluster is set up."))
         return url_for("overview.home")
     order = list(SetupStep)
     # An earlier step that is still open was left on purpose, as for a member that has named no delegate yet.
     later = [state for state in setup.steps if order.index(state.step) > order.index(SetupStep(saved_step))]
-    if not later:
-        return url_for("overview.home")
-    row = _row_of(later[0])
-    if saved_step == SetupStep.TARIFF and later[0].step is SetupStep.BILLING:
-        # The first invoices ask for the bank account themselves.
-        row = replace(row, title=_("Send invoices"), href=_first_invoices_page())
-    flash_message(
-        _("Setting up: %(progress)s. Next: %(step)s.", progress=_describe_progress(setup), step=row.title),
-        kind="info",
-        href=url_for("overview.home"),
-        href_text=_("Do this later"),
-    )
+    return _lead_to(later[0]) if later else url_for("overview.home")
+
+
+def _lead_to(state: StepState) -> str:
+    row = _row_of(state)
+    home = url_for("overview.home")
+    flash_message(_("Next: %(step)s.", step=row.title), kind="info", href=home, href_text=_("Do this later"))
     return row.href
-
-
-def _first_invoices_page() -> str:
-    return url_for("dues.year", year_id=first_unbilled(today_here()))
 
 
 def _row_of(state: StepState) -> SetupRow:
     way = WAYS[state.step]
-    title = way.title()
-    endpoint = way.endpoint
-    if state.step is SetupStep.RULES and state.left:
-        # A voting rule belongs to a body, and there is none yet.
-        title = _("Add the general assembly")
-        endpoint = "bodies.index"
+    values = dict(way.values)
+    if state.step is SetupStep.BILLING:
+        # The first invoices ask for the bank account themselves.
+        values["year_id"] = first_unbilled(today_here())
     skip = ""
     if state.step in SKIPPABLE:
         skip = url_for("overview.skip_step", step=state.step.value)
     return SetupRow(
-        title=title,
+        title=way.title(),
         sub=_left(state) or (way.why() if way.why else ""),
-        href=url_for(endpoint, **way.values),
+        href=url_for(way.endpoint, **values),
         icon=way.icon,
         skip=skip,
     )
@@ -256,16 +213,18 @@ def answer_past(answer: str) -> Response:
     if answer not in frozenset(Past):
         raise NotFoundError
     note_setup(answer)
-    if request.form.get("asked") == SetupStep.EXTRAS:
-        _add_ticked_extras()
-    if answer == Past.NONE and (next_page := find_next_page(SetupStep.EXTRAS)):
-        return redirect(next_page, code=303)
-    if answer != Past.MOVING_IN:
+    if answer == Past.MOVED_IN:
         flash_message(_("You can still import earlier records under Settings > Import records."))
-    return redirect(url_for("overview.home"), code=303)
+        return redirect(url_for("overview.home"), code=303)
+    _add_ticked_extras()
+    setup = read_setup(today_here())
+    _remember_steps(setup)
+    if not setup.steps or _must_set_up_mail():
+        return redirect(url_for("overview.home"), code=303)
+    return redirect(_lead_to(setup.steps[0]), code=303)
 
 
 def _add_ticked_extras() -> None:
     ticked = {extra for extra in ASKED_AT_THE_START if extra in request.form.getlist("extras")}
-    choose_extras(actor(), ticked | set(map(Extra, get_cluster().extras.split())))
-    note_setup(SetupStep.EXTRAS)
+    if ticked:
+        choose_extras(actor(), ticked | set(map(Extra, get_cluster().extras.split())))

@@ -7,24 +7,27 @@ from govern.services.cluster.rules.settings import Past
 
 
 class SetupStep(StrEnum):
-    EXTRAS = "extras"
     MEMBERS = "members"
     CATEGORIES = "categories"
     PEOPLE = "people"
+    STATUTES = "statutes"
+    BOARD = "board"
     TARIFF = "tariff"
     BILLING = "billing"
-    RULES = "rules"
-    PROFILE = "profile"
+    RECORDS = "records"
     DEPARTMENTS = "departments"
-    HOLIDAYS = "holidays"
 
 
-SKIPPABLE = frozenset({SetupStep.HOLIDAYS, SetupStep.TARIFF, SetupStep.DEPARTMENTS, SetupStep.EXTRAS})
-"""The steps that a cluster may not need: it may have no deadlines in working days, no dues, or no departments."""
-FOR_MINISTRIES = frozenset({SetupStep.DEPARTMENTS, SetupStep.HOLIDAYS})
-"""The steps that only a cluster which works with ministries is shown."""
-ONLY_IF_OPEN = frozenset({SetupStep.CATEGORIES})
-"""The steps that founding usually does by itself, so that nobody has done them."""
+TOPICS = (
+    (SetupStep.MEMBERS, SetupStep.CATEGORIES, SetupStep.PEOPLE),
+    (SetupStep.STATUTES,),
+    (SetupStep.BOARD,),
+    (SetupStep.TARIFF, SetupStep.BILLING),
+    (SetupStep.RECORDS, SetupStep.DEPARTMENTS),
+)
+"""Members, statutes, board, dues and the rest. Home has one line for each, which is its first open step."""
+SKIPPABLE = frozenset({SetupStep.BOARD, SetupStep.TARIFF, SetupStep.DEPARTMENTS})
+"""The steps that a cluster may not need: it may have no board, no dues, or no departments."""
 DAYS_OF_SETTING_UP = 365
 
 
@@ -32,56 +35,42 @@ DAYS_OF_SETTING_UP = 365
 class SetupCounts:
     """What the installation has so far."""
 
-    has_profile: bool
-    has_chosen_extras: bool
-    holidays: int
     categories_without_college: int
     members: int
     members_without_delegate: int
+    board_seats: int
     tariffs: int
     senders: int
-    bodies: int
-    voting_rules: int
-    departments: int
-    default_rules: int = 0
+    lacks_departments: bool
 
 
 @dataclass(frozen=True, slots=True)
 class StepState:
-    """A step that is still to do; ``left``: how many things stand in the way, if known.
-
-    These are categories without a college, members without a delegate, or the body that a rule needs first.
-    """
+    """A step that is still to do; ``left``: the categories without a college, or members without a delegate."""
 
     step: SetupStep
     left: int = 0
 
 
-def list_open_steps(counts: SetupCounts, skipped: frozenset[str]) -> list[StepState]:
-    """Return the steps that are neither done nor skipped. Nobody ticks a step off: it follows from ``counts``."""
-    if SetupStep.TARIFF in skipped:
-        # Without dues there is no invoice that needs a bank account.
-        skipped |= {SetupStep.BILLING}
+def list_open_steps(counts: SetupCounts, noted: frozenset[str]) -> list[StepState]:
+    """Return the steps that are neither done nor skipped. ``noted``: what was skipped, answered or confirmed."""
     is_done = {
-        SetupStep.PROFILE: counts.has_profile,
-        SetupStep.HOLIDAYS: counts.holidays > 0,
-        SetupStep.CATEGORIES: counts.categories_without_college == 0,
-        SetupStep.EXTRAS: counts.has_chosen_extras,
         SetupStep.MEMBERS: counts.members > 0,
-        SetupStep.PEOPLE: counts.members > 0 and counts.members_without_delegate == 0,
-        SetupStep.TARIFF: counts.tariffs > 0,
-        SetupStep.BILLING: counts.senders > 0,
-        # A rule that Govern gave must be compared with the statutes. That page then notes the step as done.
-        SetupStep.RULES: counts.bodies > 0 and counts.voting_rules > 0 and counts.default_rules == 0,
-        SetupStep.DEPARTMENTS: counts.departments > 0,
+        SetupStep.CATEGORIES: counts.categories_without_college == 0,
+        SetupStep.PEOPLE: SetupStep.PEOPLE in noted or (counts.members > 0 and counts.members_without_delegate == 0),
+        SetupStep.STATUTES: SetupStep.STATUTES in noted,
+        SetupStep.BOARD: SetupStep.BOARD in noted or counts.board_seats > 0,
+        SetupStep.TARIFF: SetupStep.TARIFF in noted or counts.tariffs > 0,
+        # Without dues there is no invoice that needs a bank account.
+        SetupStep.BILLING: SetupStep.TARIFF in noted or counts.senders > 0,
+        SetupStep.RECORDS: past_of(noted) is not Past.MOVING_IN,
+        SetupStep.DEPARTMENTS: SetupStep.DEPARTMENTS in noted or not counts.lacks_departments,
     }
     left = {
         SetupStep.CATEGORIES: counts.categories_without_college,
         SetupStep.PEOPLE: counts.members_without_delegate,
-        SetupStep.RULES: 1 if counts.bodies == 0 else 0,
     }
-    open_steps = [step for step in SetupStep if not is_done[step] and step not in skipped]
-    return [StepState(step, left.get(step, 0)) for step in open_steps]
+    return [StepState(step, left.get(step, 0)) for step in SetupStep if not is_done[step]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,22 +79,20 @@ class Setup:
 
     steps: list[StepState]
     past: Past | None
-    total: int
-    """How many steps this cluster has, with those that are done or skipped."""
 
     @property
-    def done(self) -> int:
-        return self.total - len(self.steps)
+    def shown(self) -> list[StepState]:
+        """The first open step of each topic."""
+        firsts = (next((state for state in self.steps if state.step in topic), None) for topic in TOPICS)
+        return [state for state in firsts if state is not None]
+
+    @property
+    def is_at_work(self) -> bool:
+        """Whether all is there that a cluster of an earlier release had to set up."""
+        return all(state.step in {SetupStep.STATUTES, SetupStep.BOARD} for state in self.steps)
 
     def is_open(self, step: str) -> bool:
         return any(state.step == step for state in self.steps)
-
-
-def count_steps(open_steps: list[StepState], *, has_ministries: bool) -> int:
-    steps = set(SetupStep) - ONLY_IF_OPEN
-    if not has_ministries:
-        steps -= FOR_MINISTRIES
-    return len(steps | {state.step for state in open_steps})
 
 
 def past_of(stored: frozenset[str]) -> Past | None:

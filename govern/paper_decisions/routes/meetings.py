@@ -18,10 +18,10 @@ from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.reach import reach_of_meeting
 from govern.meetings.rules.access import may_check_decisions, may_oversee_meeting, may_release_items
 from govern.meetings.rules.competition import blocking_sentences
-from govern.meetings.rules.voting import find_named_purpose
 from govern.paper_decisions.actions.meetings import confirm_decisions
 from govern.paper_decisions.routes.blueprint import meetings_bp
 from govern.paper_decisions.routes.confirming import go_on_in_office
+from govern.voting.bylaws.rules.purposes import find_named_purpose
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.reach import describe_notice_counts
 from govern.web.access import actor, allow

@@ -62,6 +62,9 @@ class DeclaredFigures:
     follow: Callable[[Actor, Collection[tuple[int, int]]], None]
 
 
+assembly_admits: Slot[Callable[[int | None], bool]] = Slot()
+"""Says whether the assembly decides on an application: in the vote with this id or, without one, by the statutes."""
+
 admission_proposer: Slot[Callable[[Actor, AdmissionMotion], int]] = Slot()
 """Makes motion and vote out of a proposal, and returns the key of the vote."""
 shortfall: Signal[[Actor, ShortfallAlert], object] = Signal()

@@ -12,6 +12,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
+from govern.kernel.codes import make_code
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
@@ -172,10 +173,14 @@ def remove_holiday(actor: Actor, holiday: Holiday) -> None:
     db.session.flush()
 
 
-def add_department(actor: Actor, *, code: str, name: str, silence_agrees: bool = True) -> Department:
-    """Add a public body that reviews decisions; InputError when the code is taken, even by an ended one."""
-    code = code.strip().lower()
-    if code in {department.code for department in queries.list_payers(ended=True)}:
+def add_department(actor: Actor, *, name: str, code: str = "", silence_agrees: bool = True) -> Department:
+    """Add a public body that reviews decisions; InputError when a given code is taken, even by an ended one."""
+    all_payers = queries.list_payers(ended=True)
+    if not code and fold(tidy_spaces(name)) in {fold(payer.name) for payer in all_payers if payer.ended_on is None}:
+        raise InputError(_("%(name)s has already been added.", name=tidy_spaces(name)))
+    taken = {payer.code for payer in all_payers}
+    code = (code.strip() or make_code(name, taken, longest=40)).lower()
+    if code in taken:
         raise InputError(_("The code %(code)s is already in use. Choose another one.", code=code))
     department = Department(code=code, name=tidy_spaces(name), silence_agrees=silence_agrees)
     db.session.add(department)

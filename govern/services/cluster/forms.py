@@ -10,7 +10,7 @@ from flask_babel import lazy_gettext as _l
 from flask_babel.speaklater import LazyString
 from flask_wtf.file import FileField
 from wtforms import BooleanField, Field, RadioField, SelectField, StringField, TextAreaField
-from wtforms.validators import DataRequired, InputRequired, Length, Optional, Regexp, StopValidation, ValidationError
+from wtforms.validators import DataRequired, InputRequired, Length, Optional, StopValidation, ValidationError
 lazy from babel.numbers import list_currencies
 
 from govern.kernel.clock import is_zone
@@ -180,16 +180,6 @@ class SilenceForm(FlaskForm):
 
 class DepartmentForm(SilenceForm):
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
-    code = StringField(
-        _l("Code"),
-        [
-            DataRequired(_l("Enter a code, such as %(code)s.", code="health")),
-            Length(max=SHORT),
-            Regexp(
-                r"^[A-Za-z0-9-]+$", message=_l("Use only the letters a to z (without accents), digits and hyphens.")
-            ),
-        ],
-    )
 
 
 class EditDepartmentForm(SilenceForm, EditForm):

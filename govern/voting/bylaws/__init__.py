@@ -11,5 +11,8 @@ minutes. Votes already open keep the version they froze.
 Each body has one *ordinary rule*, which sets the quorum of its meetings: a *default* until one is entered. A rule is
 *retired* by a last version that says so. A vote that was announced under it keeps it.
 
+The *statutes* are what one page asks of the rules of the assembly and the board. Somebody answers or confirms it before
+the first vote or meeting.
+
 Everybody reads by-laws; the secretariat records and drafts them.
 """

@@ -5,7 +5,8 @@ from types import SimpleNamespace
 import pytest
 
 from govern.meetings.rules.competition import blocking_sentences, check_released, check_subject, words_to_release
-from govern.meetings.rules.voting import check_voting, find_named_purpose, may_count_again, propose_wording
+from govern.meetings.rules.voting import check_voting, may_count_again, propose_wording
+from govern.voting.bylaws.rules.purposes import find_named_purpose
 from govern.voting.votes.rules.lifecycle import Room
 from tests.rules.meetings.material import END, SECOND, START, item, meeting
 from tests.support.rule_tables import ALLOWED, expect

@@ -14,8 +14,6 @@ from govern.people.accounts.forms import UninvitedForm
 from govern.people.accounts.queries.invited import Invitation, list_invited_by, list_uninvited
 from govern.people.accounts.routes.blueprint import people_bp
 from govern.people.accounts.rules.access import may_invite_holders, may_invite_people
-from govern.services.cluster.routes.setting_up import to_next_step
-from govern.services.cluster.rules.settings import Past
 from govern.web.access import actor, allow
 from govern.web.forms import flash_message, prefilled, submitted
 from govern.web.pages import page
@@ -55,5 +53,5 @@ def uninvited() -> Response:
         send_invitations(actor(), {int(key) for key in form.offices.data or ()})
 
     if submitted(form, act, _("The invitations are on their way.")):
-        return to_next_step(Past.MOVING_IN, url_for("moving_in.index"))
+        return redirect(url_for("moving_in.index"), code=303)
     return page("accounts/uninvited.html", form=form, emails=emails)

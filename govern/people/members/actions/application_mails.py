@@ -57,8 +57,8 @@ def send_duplicate_warning(application: Application, newer: Application, address
         )
 
 
-def send_answer(application: Application, address: str, appeal_on: date) -> None:
-    """Mail the board's answer; a refusal comes with its reasons and the last day to appeal."""
+def send_answer(application: Application, address: str, appeal_on: date | None) -> None:
+    """Mail the answer; a refusal comes with its reasons and, if there is one, the last day to appeal."""
     cluster = get_cluster()
     key = f"application-answered:{application.id}"
     if application.outcome != ADMITTED:
@@ -73,7 +73,9 @@ def send_answer(application: Application, address: str, appeal_on: date) -> None
             text = [Outcome(outcome, good=True), begins]
         else:
             outcome = _("The application from %(name)s has been refused.", name=application.name)
-            appeal = _("You can appeal to the assembly until %(day)s.", day=shown(appeal_on))
+            appeal = _("The assembly's decision is final.")
+            if appeal_on is not None:
+                appeal = _("You can appeal to the assembly until %(day)s.", day=shown(appeal_on))
             text = [Outcome(outcome, good=False), Quote(application.reasons, _("Reasons")), appeal]
         button = None
         if address:

@@ -24,6 +24,7 @@ from govern.people.members.queries.applications import (
     REFUSAL_TOPIC,
     find_appeal_period,
     find_application,
+    is_for_assembly,
     list_answers,
     list_criteria,
 )
@@ -183,6 +184,7 @@ def propose(actor: Actor, application: Application, *, text: str = "", title: st
             findings,
             number=application.number,
             answer_on=application.answer_on,
+            by_assembly=is_for_assembly(application),
         )
     title = title or in_cluster_language(_("Admission of %(name)s", name=application.name))
     motion = AdmissionMotion(number=application.number, name=application.name, title=title, text=text, appeal=False)
@@ -280,8 +282,9 @@ def tell_applicant(actor: Actor, application: Application, *, reasons: str, link
         raise RuleBrokenError(_("A reply has already been written, dated %(day)s.", day=application.told_on))
     application.reasons = reasons.strip()
     application.told_on = today_here()
-    # The deadline is stored, so that a later change of the by-laws does not move what the applicant was told.
-    application.appeal_on = appeal_by(application.told_on, get_by_laws().appeal_days)
+    if not is_for_assembly(application):
+        # The deadline is stored, so that a later change of the by-laws does not move what the applicant was told.
+        application.appeal_on = appeal_by(application.told_on, get_by_laws().appeal_days)
     db.session.flush()
     send_answer(application, link, application.appeal_on)
     record(actor, "application.answered", "application", application.id, after={"reasons": application.reasons})
@@ -304,6 +307,8 @@ def note_refusal_posted(actor: Actor, application: Application) -> None:
 def appeal(actor: Actor, application: Application, *, grounds: str) -> None:
     """Record the applicant's appeal to the assembly against a refusal; RuleBrokenError when it comes too late."""
     check_state(state_of(application), ApplicationState.REFUSED)
+    if is_for_assembly(application):
+        raise RuleBrokenError(_("The assembly's decision is final."))
     today = today_here()
     period = find_appeal_period(application)
     check_appeal(period.last_day if period else None, today)

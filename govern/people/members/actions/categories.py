@@ -2,6 +2,7 @@
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.kernel.codes import make_code
 from govern.people.members import signals
 from govern.people.members.actions.editing import change_and_record, refuse_taken_code
 from govern.people.members.models import Category, College
@@ -10,6 +11,7 @@ from govern.services.audit.actions import record
 
 def add_college(actor: Actor, *, code: str, name: str) -> College:
     """Add a voting chamber; RuleBrokenError when the code is taken."""
+    code = code or make_code(name, db.session.scalars(db.select(College.code)))
     refuse_taken_code(College, code)
     college = College(code=code, name=name)
     db.session.add(college)
@@ -24,6 +26,7 @@ def change_college(actor: Actor, college: College, *, name: str) -> None:
 
 def add_category(actor: Actor, *, code: str, name: str, unit: str = "", college: College | None = None) -> Category:
     """Add a kind of member; RuleBrokenError when the code is taken. ``unit``: what its tariff counts, such as "bed"."""
+    code = code or make_code(name, db.session.scalars(db.select(Category.code)))
     refuse_taken_code(Category, code)
     category = Category(code=code, name=name, unit=unit)
     college_code = None

@@ -18,7 +18,7 @@ MOST_TEXT = 5000
 STATE_NAMES = {
     ApplicationState.RECEIVED: _l("Received"),
     ApplicationState.COMPLETE: _l("Complete"),
-    ApplicationState.PROPOSED: _l("Put to the board"),
+    ApplicationState.PROPOSED: _l("Being voted on"),
     ApplicationState.ADMITTED: _l("Admitted"),
     ApplicationState.REFUSED: _l("Refused"),
     ApplicationState.APPEALED: _l("Appealed"),

@@ -6,21 +6,19 @@ from typing import Any
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from wtforms import SelectField, StringField
-from wtforms.validators import InputRequired, Length
+from wtforms.validators import Length
 
 from govern.people.members.forms.fields import LONG, SHORT, category_choices, whole_number_field
 from govern.web.forms import EditForm, Required
 
 
 class CollegeForm(EditForm):
-    code = StringField(_l("Code"), [InputRequired(_l("Enter a code, such as %(code)s.", code="I")), Length(max=SHORT)])
+    code = StringField(_l("Code"), [Length(max=SHORT)])
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
 
 
 class CategoryForm(EditForm):
-    code = StringField(
-        _l("Code"), [InputRequired(_l("Enter a code, such as %(code)s.", code="HOS")), Length(max=SHORT)]
-    )
+    code = StringField(_l("Code"), [Length(max=SHORT)])
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     unit = StringField(_l("Billing unit"), [Length(max=SHORT)])
     college = SelectField(_l("College"), default="")

@@ -9,6 +9,7 @@ from sqlalchemy.orm import contains_eager, joinedload
 
 from govern.database import fetch
 from govern.extensions import db
+from govern.people.members import signals
 from govern.people.members.models import Application, ApplicationAnswer, Criterion, Member
 from govern.people.members.queries.register import on_the_roll
 from govern.services.cluster.queries import day_here
@@ -23,6 +24,12 @@ NEEDS_ANSWER = and_(Application.outcome != "", or_(Application.told_on.is_(None)
 class AppealPeriod(NamedTuple):
     told_on: date
     last_day: date
+
+
+def is_for_assembly(application: Application) -> bool:
+    """Return whether the assembly itself decides on the application, which leaves nobody to appeal to."""
+    assembly_admits = signals.assembly_admits.find()
+    return assembly_admits is not None and assembly_admits(application.vote_id)
 
 
 def find_appeal_period(application: Application) -> AppealPeriod | None:

@@ -24,6 +24,7 @@ from govern.people.members.forms.fields import texts_of
 from govern.people.members.models import Application
 from govern.people.members.queries.applications import (
     find_appeal_period,
+    is_for_assembly,
     list_answers,
     list_applications,
     list_criteria,
@@ -91,6 +92,7 @@ def _page(application: Application, sent_form: Any = None) -> Response:
         laws=get_by_laws(),
         today=today,
         period=find_appeal_period(application),
+        is_final=is_for_assembly(application),
         link=status_address(application.number),
     )
 

@@ -16,7 +16,12 @@ from govern.people.accounts.rules.limits import Limit
 from govern.people.members.actions import applications as actions
 from govern.people.members.forms.applications import AppealForm, ApplicationForm, application_form_for
 from govern.people.members.models import Application, Category, Criterion
-from govern.people.members.queries.applications import find_appeal_period, find_application, list_criteria
+from govern.people.members.queries.applications import (
+    find_appeal_period,
+    find_application,
+    is_for_assembly,
+    list_criteria,
+)
 from govern.people.members.queries.categories import get_category, list_categories
 from govern.people.members.queries.membership import get_by_laws
 from govern.people.members.routes.blueprint import bp
@@ -123,7 +128,10 @@ def _status(token: str, form: AppealForm) -> Response:
         state=state,
         told=knows_decision,
         period=period,
-        may_appeal=state is ApplicationState.REFUSED and knows_decision and in_time,
+        may_appeal=state is ApplicationState.REFUSED
+        and knows_decision
+        and in_time
+        and not is_for_assembly(application),
     )
 
 

@@ -137,9 +137,14 @@ def motion_text(  # noqa: PLR0913 - what a board must know of an applicant
     *,
     number: str,
     answer_on: date,
+    by_assembly: bool = False,
 ) -> str:
     """Write the motion to admit, in the language now in force: who applies, and what was found on each criterion."""
-    sentences = [_("The board admits %(name)s as a member in the category %(category)s.", name=name, category=category)]
+    who = {"name": name, "category": category}
+    if by_assembly:
+        sentences = [_("The assembly admits %(name)s as a member in the category %(category)s.", **who)]
+    else:
+        sentences = [_("The board admits %(name)s as a member in the category %(category)s.", **who)]
     if licence:
         sentences.append(_("It holds licence %(number)s.", number=licence))
     sentences.append(_("A written reply to application %(number)s is due by %(day)s.", number=number, day=answer_on))

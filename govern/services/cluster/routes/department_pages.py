@@ -36,7 +36,7 @@ def new_department() -> Response:
 
     def act() -> None:
         agrees = form.silence.data == AGREES
-        actions.add_department(actor(), code=text_value(form.code), name=text_value(form.name), silence_agrees=agrees)
+        actions.add_department(actor(), name=text_value(form.name), silence_agrees=agrees)
 
     if submitted(form, act, _("The department has been added. Next, appoint its liaison.")):
         return redirect_to("cluster.departments")

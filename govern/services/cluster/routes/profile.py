@@ -1,6 +1,6 @@
 """The overview of the settings, the cluster's profile, and the extras that it uses."""
 
-from flask import current_app, url_for
+from flask import current_app, redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -9,7 +9,6 @@ from govern.kernel.catalogues import languages
 from govern.services.cluster import actions, queries, signals
 from govern.services.cluster.forms import EXTRAS, ExtrasForm, ProfileForm
 from govern.services.cluster.routes.blueprint import bp
-from govern.services.cluster.routes.setting_up import to_next_step
 from govern.services.cluster.routes.stages import stage_names
 from govern.services.cluster.rules.settings import Extra, may_change_settings
 from govern.web.access import actor, allow
@@ -38,7 +37,7 @@ def index() -> Response:
 def edit() -> Response:
     form = editing(ProfileForm, obj=queries.get_cluster()).offer(languages())
     if submitted(form, lambda: _change(form), _("Saved.")):
-        return to_next_step("profile", url_for("cluster.index"))
+        return redirect(url_for("cluster.index"), code=303)
     return page("cluster/edit.html", form=form, fixed=signals.has_amounts.get()(), cluster=queries.get_cluster())
 
 
@@ -71,10 +70,9 @@ def extras() -> Response:
     def act() -> None:
         ticked = set(map(Extra, form.extras.data or ()))
         actions.choose_extras(actor(), ticked | (switched_on & with_data))
-        actions.skip_step(actor(), "extras")  # saving also ticks off this step of the set-up list
 
     if submitted(form, act, _("Saved.")):
-        return to_next_step("extras", url_for("overview.home"))
+        return redirect(url_for("overview.home"), code=303)
     meanings = {extra.value: meaning for extra, (_name, meaning) in EXTRAS.items()}
     names_with_data = [name for extra, (name, _meaning) in EXTRAS.items() if extra in with_data]
     return page("cluster/extras.html", form=form, meanings=meanings, kept=names_with_data)

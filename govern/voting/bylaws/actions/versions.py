@@ -1,6 +1,6 @@
 """Store versions of by-laws: adopted on paper, or drafted and brought into force by the decision on a motion."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
@@ -31,7 +31,7 @@ from govern.voting.bylaws.queries.profiles import (
     terms_of,
 )
 from govern.voting.bylaws.queries.roll import check_shares
-from govern.voting.bylaws.rules.choices import WITH_SEVERAL_RULES, OutsideMeeting, ProfileStatus
+from govern.voting.bylaws.rules.choices import WITH_SEVERAL_RULES, ProfileStatus
 from govern.voting.bylaws.rules.patterns import NAMED, ORDINARY
 from govern.voting.bylaws.rules.roll import BY_HEADS, BY_WEIGHT
 from govern.voting.bylaws.rules.terms import Terms, check_body, check_method, check_terms
@@ -198,16 +198,6 @@ def keep_rules(actor: Actor, body: Body) -> None:
         if profile.body_id == body.id:
             profile.needs_check = False
     record(actor, "rule.checked", "body", body.id)
-
-
-def set_outside_meeting(actor: Actor, rule: RuleProfile, outside: OutsideMeeting) -> None:
-    """Record what the statutes ask outside a meeting, as a new version from today if the rule says otherwise."""
-    terms = terms_of(rule)
-    if terms.outside_meeting == outside:
-        return
-    terms = replace(terms, outside_meeting=outside)
-    draft = replace(copy_version(rule), terms=terms, in_force_from=today_here(), is_default=rule.is_default)
-    adopt_on_paper(actor, draft)
 
 
 def adopt_ordinary(actor: Actor, body: Body) -> RuleProfile:

@@ -4,7 +4,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from fractions import Fraction
-from math import ceil, floor
 from typing import Any
 
 from flask_babel import gettext as _
@@ -28,6 +27,7 @@ from govern.voting.bylaws.forms.parameters import (
 )
 from govern.voting.bylaws.forms.shares import ShareField
 from govern.voting.bylaws.rules.sentences import COURSE, Bylaw
+from govern.voting.bylaws.rules.statutes import least_number
 from govern.voting.bylaws.rules.terms import Terms
 from govern.web.base_form import FlaskForm
 from govern.web.choices import SelectChoice
@@ -278,16 +278,7 @@ def start_data(rule: Rule, terms: Terms, today: date) -> dict[str, Any]:
 
 
 def _quorum_rows(quorums: Sequence[Quorum]) -> list[dict[str, Any]]:
-    return [form_data_of(each) | {"number": _least_number(each)} for each in quorums]
-
-
-def _least_number(quorum: Quorum) -> int | None:
-    """The number as the form means it: "more than 12", as an older version may say, is at least 13."""
-    if quorum.number is None:
-        return None
-    if quorum.comparison == "more_than":
-        return floor(quorum.number) + 1
-    return ceil(quorum.number)
+    return [form_data_of(each) | {"number": least_number(each)} for each in quorums]
 
 
 def bylaw_form(

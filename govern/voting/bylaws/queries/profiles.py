@@ -14,6 +14,7 @@ from govern.counting.rule import Rule, parse_rule
 from govern.database import Folded, fetch
 from govern.database.statements import build_once
 from govern.extensions import db
+from govern.kernel.codes import make_code
 from govern.kernel.messages import gettext as _
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import in_cluster_language, uses
@@ -109,6 +110,12 @@ def purpose_of(profile: RuleProfile) -> str:
 def find_newest_profile(code: str) -> RuleProfile | None:
     statement = select(RuleProfile).where(RuleProfile.code == code).order_by(RuleProfile.version.desc()).limit(1)
     return db.session.scalar(statement)
+
+
+def make_rule_code(name: str) -> str:
+    """Return a code for a new rule. It is never one of those that say by themselves what a rule is for."""
+    taken = [*db.session.scalars(select(RuleProfile.code).distinct()), *PURPOSE_BY_CODE]
+    return make_code(name, taken, longest=40).lower()
 
 
 def rule_data(profile: RuleProfile) -> dict[str, Any]:

@@ -12,6 +12,7 @@ from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.actions.versions import keep_rules
 from govern.voting.bylaws.queries.doubts import list_doubts
 from govern.voting.bylaws.queries.profiles import find_profile_for, sentences_for_pages
+from govern.voting.bylaws.queries.statutes import find_statute_bodies
 from govern.voting.bylaws.routes.blueprint import bp
 from govern.voting.bylaws.rules.access import may_write_bylaws
 from govern.web.access import actor, allow
@@ -24,7 +25,9 @@ from govern.web.pages import page
 def describe_ordinary_rule(body: Body) -> dict[str, Any]:
     rule = find_profile_for("ordinary", today_here(), body_id=body.id)
     sentences = sentences_for_pages(rule) if rule else []
-    return {"rule": rule, "sentences": sentences, "may_change": may_write_bylaws(actor())}
+    may_change = may_write_bylaws(actor())
+    is_in_statutes = may_change and body in find_statute_bodies()
+    return {"rule": rule, "sentences": sentences, "may_change": may_change, "is_in_statutes": is_in_statutes}
 
 
 @bp.route("/bodies/<int:body_id>", methods=["GET", "POST"])

@@ -1,9 +1,7 @@
 """The list of by-laws, the history of a rule, and the form of a new version with its preview."""
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import chain, count
 from typing import Any
 
 from flask import redirect, request, url_for
@@ -24,7 +22,7 @@ from govern.voting.bylaws import signals
 from govern.voting.bylaws.actions.names import correct_rule_name
 from govern.voting.bylaws.actions.paper_votes import check_latest, enter_rule
 from govern.voting.bylaws.actions.versions import ProfileDraft, adopt_on_paper, copy_version, draft_version
-from govern.voting.bylaws.forms.bylaw import LONGEST_CODE, AdoptionForm, BylawForm, RuleNameForm, bylaw_form, start_data
+from govern.voting.bylaws.forms.bylaw import AdoptionForm, BylawForm, RuleNameForm, bylaw_form, start_data
 from govern.voting.bylaws.forms.parameters import read_parameters
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.paper_votes import find_voted_rule, list_paper_votes
@@ -37,6 +35,7 @@ from govern.voting.bylaws.queries.profiles import (
     list_in_force,
     list_profiles,
     list_versions,
+    make_rule_code,
     noun_of,
     purpose_of,
     read_rule,
@@ -330,7 +329,7 @@ def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
 def _store_version(form: BylawForm) -> str:
     beside: dict[str, Any] = read_parameters(Bylaw, form) | {"body": get_body_by_id(form.body.data)}
     draft = ProfileDraft(
-        code=(form.code.data or "").strip() or _free_code(form.name.data or ""),
+        code=(form.code.data or "").strip() or make_rule_code(form.name.data or ""),
         name=form.name.data or "",
         rule=form.rule().to_dict(),
         source=form.source.data or "",
@@ -367,10 +366,3 @@ def _adopt(draft: ProfileDraft, adoption: str) -> str:
     else:
         flash_message(_("The rule has been adopted. Votes that are already open are not affected."))
     return url_for("bylaws.show", profile_id=profile.id)
-
-
-def _free_code(name: str) -> str:
-    """``change-of-the-statutes``: a code that no rule has yet."""
-    plain = "-".join(re.findall(r"\w+", name.casefold()))[: LONGEST_CODE - 3] or "rule"
-    numbered = (f"{plain}-{number}" for number in count(2))
-    return next(code for code in chain([plain], numbered) if find_newest_profile(code) is None)

@@ -46,6 +46,8 @@ ALL = "all"
 ELECTORATES = ("college:", "category:", "class:")
 MOST_DAYS = 3650
 MOST_SEATS = 1000
+MOST_PROXIES = 1000
+"""Stands for "no limit"."""
 DAYS = Whole(least=0, most=MOST_DAYS)
 
 
@@ -299,7 +301,7 @@ class Terms(Declared):
         part="election",
     )
     proxies: int = declare(
-        Whole(least=0, most=1000),
+        Whole(least=0, most=MOST_PROXIES),
         _("Maximum proxies per person"),
         lambda n, _of: (
             [

@@ -15,6 +15,7 @@ from govern.people.members.queries.categories import list_colleges
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import list_in_force
+from govern.voting.bylaws.routes.statutes import ask_for_statutes
 from govern.voting.elections.actions.preparing import prepare_contest, revise_contest
 from govern.voting.elections.forms import ContestForm, contest_data, contest_form, seats_key
 from govern.voting.elections.queries.candidates import list_nominable
@@ -25,7 +26,12 @@ from govern.voting.elections.rules.contests import ContestDraft, OptionKind, sur
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
 from govern.voting.votes.actions.preparing import change_profile
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.rule_choice import check_rule_for, keeps_its_rule
+from govern.voting.votes.queries.rule_choice import (
+    check_rule_for,
+    first_vote_lacks_statutes,
+    keeps_its_rule,
+    propose_rule,
+)
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.voting.votes.routes.drafting import chosen_rule, offered_rules, say_saved
 from govern.voting.votes.rules.access import may_manage_prepared_vote, may_manage_votes
@@ -41,6 +47,8 @@ MORE_ROWS = 8
 @allow(may_manage_votes)
 def new() -> Response:
     """Prepare a vote between options, prefilled from the one that ``?follows=`` names."""
+    if first_vote_lacks_statutes() and (to_statutes := ask_for_statutes()):
+        return to_statutes
     stored = None
     earlier_id = request.args.get("follows", type=int)
     if earlier_id and request.method != "POST":
@@ -121,7 +129,7 @@ def build_form(
     rows = len([name for name in request.form if name.endswith("-label")])
     if "more" in request.form:
         rows += MORE_ROWS
-    return contest_form(
+    form = contest_form(
         profiles=profiles,
         colleges=[(college.code, f"{college.code} {college.name}") for college in list_colleges()],
         bodies=_list_fillable(),
@@ -129,6 +137,9 @@ def build_form(
         data=data,
         rows=rows,
     )
+    if not form.is_submitted() and not form.profile.data and (usual := propose_rule("election", today_here(), body_id)):
+        form.profile.data = usual.code
+    return form
 
 
 def _list_fillable() -> list[tuple[str, str]]:

@@ -75,6 +75,7 @@ class MotionForm(EditForm):
     confidential = BooleanField(_l("Confidential"))
     follows = HiddenField()
     part = HiddenField()
+    doubted = HiddenField()
     closes_on = DayToCome(_l("Last day of voting"), validators=[Optional()])
     subjects: FieldList[Any]
     document: MainDocument | None = None
@@ -183,7 +184,6 @@ def motion_form(
     row = type("SubjectRowHere", (SubjectRow,), department_fields)
     subjects: FieldList[Any] = FieldList(FormField(row), min_entries=rows + SPARE_ROWS)
     form: MotionForm = type("MotionFormHere", (MotionForm,), {"subjects": subjects})(**sent_or(data))
-    # Of several, none is chosen beforehand: the wrong rule is noticed too late to be changed.
     form.profile.choices = choices_to_pick(_l("Choose a rule"), profiles)
     return form
 

@@ -23,6 +23,7 @@ from govern.services.cluster.rules.stages import Stage, check_binding
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_last_wording, get_profile, read_rule, terms_of
 from govern.voting.bylaws.queries.roll import draw_up_roll
+from govern.voting.bylaws.queries.statutes import statutes_missing_error
 from govern.voting.bylaws.rules import roll as roll_rules
 from govern.voting.bylaws.rules.calls import call_number
 from govern.voting.bylaws.rules.days import check_days, check_notice, days_between
@@ -36,7 +37,7 @@ from govern.voting.votes.queries.calls import find_earlier_call
 from govern.voting.votes.queries.documents import has_other_documents
 from govern.voting.votes.queries.proposals import check_proposal
 from govern.voting.votes.queries.recusals import list_proposals
-from govern.voting.votes.queries.rule_choice import check_rule
+from govern.voting.votes.queries.rule_choice import check_rule, first_vote_lacks_statutes
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import VoteDetail, get_motion, get_vote, terms_for_opening, votes_of
 from govern.voting.votes.queries.wording import check_wording
@@ -120,6 +121,9 @@ def plan_opening(
     day = clock.local_day(now, zone)
     motion = get_motion(vote.motion_id)
     subjects = subjects_of(motion.id)
+    # A meeting was asked for the statutes when it was called, and must not be stopped halfway.
+    if held is None and first_vote_lacks_statutes():
+        raise statutes_missing_error()
     check_rule(vote, day, subjects)
     profile = profile_for_opening(vote, day)
     terms = terms_for_opening(vote, profile)
@@ -145,8 +149,8 @@ def plan_opening(
         if earlier and not kind.repeats(question, earlier.vote_id):
             # With other options it is a new question, and so a first call.
             earlier = None
-    if held and minutes_to_second_call(terms):
-        # Under such a rule the time since the meeting began says which call it is, not an earlier vote.
+    if held and (held.reconvened or minutes_to_second_call(terms)):
+        # The meeting then says which call it is, not an earlier vote.
         earlier = None
     planned = Opening(
         motion=motion,
@@ -158,7 +162,7 @@ def plan_opening(
         terms=terms,
         call=call_number(terms, earlier, now, zone),
         asked=question,
-        second_call=held is not None and is_second_call(terms, held.waited),
+        second_call=held is not None and is_second_call(terms, held.waited, reconvened=held.reconvened),
         room=held.room if held else None,
         stage=stage,
     )

@@ -3,10 +3,16 @@
 from collections.abc import Collection, Sequence
 from datetime import date
 
+from sqlalchemy import exists, select
+
+from govern.extensions import db
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.bodies.rules import BodyKind
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries.profiles import get_profile, list_in_force, purpose_of
+from govern.voting.bylaws.queries.profiles import choose_for, find_profile_for, get_profile, list_in_force, purpose_of
+from govern.voting.bylaws.queries.statutes import are_statutes_confirmed
+from govern.voting.bylaws.rules.purposes import find_named_purpose
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.calls import find_call
 from govern.voting.votes.queries.subjects import subjects_of
@@ -73,3 +79,38 @@ def check_rule_for(purposes: Collection[str], rule: RuleProfile, title: str, day
                 rules=[other.name for other in of_body or allowed],
             )
         )
+
+
+def propose_rule(purpose: str, day: date, body_id: int | None = None) -> RuleProfile | None:
+    """Return the rule that a form proposes: the body's own for this purpose, or else its ordinary one.
+
+    Without ``body_id`` the assembly decides. None where the body has several rules for elections.
+    """
+    rules = list_in_force(day)
+    if body_id is None:
+        body_id = min((rule.body_id for rule in rules if rule.body.kind is BodyKind.ASSEMBLY), default=None)
+    of_body = [rule for rule in rules if rule.body_id == body_id]
+    meant = [rule for rule in of_body if purpose_of(rule) == purpose]
+    if purpose == "election" and meant:
+        return meant[0] if len(meant) == 1 else None
+    return choose_for(purpose, of_body) or choose_for("ordinary", of_body)
+
+
+def doubt_rule(title: str, chosen: RuleProfile, day: date) -> str:
+    """Return a question if the title speaks of statutes or a budget, for which the body has another rule; else ""."""
+    purpose = find_named_purpose(title)
+    meant = find_profile_for(purpose, day, body_id=chosen.body_id) if purpose else None
+    if meant is None or meant.code == chosen.code:
+        return ""
+    return _(
+        "The rule “%(rule)s” seems to apply to this matter. Choose that rule, or select the button again to "
+        "keep your current choice.",
+        rule=meant.shown_name,
+    )
+
+
+def first_vote_lacks_statutes() -> bool:
+    """Return whether no vote has been opened yet, and nobody has seen the rules by which it would be counted."""
+    if are_statutes_confirmed():
+        return False
+    return not db.session.scalar(select(exists().where(Vote.opens_at.is_not(None), ~Vote.recorded)))

@@ -20,6 +20,7 @@ from govern.services.attachments.rules.uploads import MOST_AT_ONCE
 from govern.services.cluster.queries import list_departments, today_here, uses
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_profile_in_force, terms_of
+from govern.voting.bylaws.routes.statutes import ask_for_statutes
 from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.votes import signals
 from govern.voting.votes.actions import proposals
@@ -36,7 +37,14 @@ from govern.voting.votes.queries.proposals import (
     rule_for_bylaws,
 )
 from govern.voting.votes.queries.roll import days_proposed
-from govern.voting.votes.queries.rule_choice import keeps_its_rule, list_rules_for, purposes_of
+from govern.voting.votes.queries.rule_choice import (
+    doubt_rule,
+    first_vote_lacks_statutes,
+    keeps_its_rule,
+    list_rules_for,
+    propose_rule,
+    purposes_of,
+)
 from govern.voting.votes.queries.subjects import list_reviewers, subjects_of
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, get_motion, get_vote_detail, lock_motion
 from govern.voting.votes.queries.wording import readable_words, write_text
@@ -54,7 +62,7 @@ from govern.voting.votes.rules.main_document import (
 )
 from govern.voting.votes.rules.subjects import SubjectDraft
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, flash_message
+from govern.web.forms import Question, accepted, attempt, flash_message
 from govern.web.pages import page
 from govern.web.transaction import reads_first, take_files
 
@@ -74,6 +82,8 @@ def new() -> Response:
 
     ``?follows=`` names an earlier vote whose matter is taken up again, and ``?part=`` one subject of it.
     """
+    if first_vote_lacks_statutes() and (to_statutes := ask_for_statutes()):
+        return to_statutes
     earlier_id = request.values.get("follows", type=int)
     earlier = get_any_vote_detail(earlier_id) if earlier_id else None
     if earlier and (application := _find_advised_application(earlier)):
@@ -86,9 +96,10 @@ def new() -> Response:
             return redirect(editor, code=303)
         form = _make_form(earlier, _data_to_take_up(earlier))
     else:
-        form = _make_form(source=None, data={})
+        usual = propose_rule("ordinary", today_here())
+        form = _make_form(source=None, data={"profile": usual.code} if usual else {})
     vote = None
-    if form.validate_on_submit():
+    if form.validate_on_submit() and not (earlier is None and _ask_about_rule(form)):
         vote = attempt(form, lambda: _draft_from_form(form, earlier))
     if vote is None:
         return _form_page(form, vote=None, source=earlier)
@@ -105,6 +116,16 @@ def new() -> Response:
         )
         return redirect(url_for("votes.show", vote_id=vote.id), code=303)
     return redirect(url_for("votes.opening", vote_id=vote.id, closes_on=form.closes_on.data), code=303)
+
+
+def _ask_about_rule(form: MotionForm) -> bool:
+    """Ask once, and return True, if the question suggests another rule than the one that came preselected."""
+    doubt = doubt_rule(form.title.data or "", chosen_rule(form.profile.data), today_here())
+    if not doubt or form.doubted.data == form.profile.data:
+        return False
+    form.doubted.data = form.profile.data
+    form.form_errors = [Question(doubt)]
+    return True
 
 
 def find_objection_editor(vote_id: int, code: str) -> str | None:

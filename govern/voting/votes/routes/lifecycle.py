@@ -10,6 +10,7 @@ from werkzeug.wrappers import Response
 from govern.kernel.errors import NotFoundError
 from govern.services.deletions.routes import deletion_page
 from govern.voting.bylaws.queries.profiles import terms_of
+from govern.voting.bylaws.routes.statutes import ask_for_statutes
 from govern.voting.votes import signals
 from govern.voting.votes.actions import closing, declaring
 from govern.voting.votes.actions.annulling import annul_decision
@@ -24,6 +25,7 @@ from govern.voting.votes.queries.certificates import hash_verdict
 from govern.voting.votes.queries.counting import verdict_of
 from govern.voting.votes.queries.proposals import has_fixed_words
 from govern.voting.votes.queries.room import check_not_left_open
+from govern.voting.votes.queries.rule_choice import first_vote_lacks_statutes
 from govern.voting.votes.queries.unreached import list_unreached
 from govern.voting.votes.queries.votes import VoteDetail, get_motion, get_vote_detail, list_appeal_bodies, terms_of_vote
 from govern.voting.votes.queries.wording import faults_of
@@ -59,6 +61,8 @@ def notice_label(vote: Vote) -> str:
 @allow(may_manage_prepared_vote, vote=get_vote_detail)
 def notice(vote: VoteDetail) -> Response:
     """Give notice of a prepared vote, which opens its discussion. The page lists faults of the text that prevent it."""
+    if first_vote_lacks_statutes() and (to_statutes := ask_for_statutes()):
+        return to_statutes
     form = NoticeForm()
     if submitted(
         form,

@@ -24,6 +24,7 @@ from govern.services.cluster.rules.settings import Extra
 from govern.services.notifications.queries import list_untold
 from govern.services.notifications.rules.notices import party_of
 from govern.voting.bylaws.queries.profiles import as_shown, bylaw_of
+from govern.voting.bylaws.routes.statutes import ask_for_statutes
 from govern.voting.bylaws.rules.choices import METHOD_EXPLANATIONS, WITH_MAJORITY
 from govern.voting.bylaws.rules.roll import RollLine, explain_before_opening, is_for_late_dues
 from govern.voting.bylaws.rules.sentences import sentences
@@ -37,6 +38,7 @@ from govern.voting.votes.queries.proposals import find_proposed, has_brought_int
 from govern.voting.votes.queries.reach import recusal_topic
 from govern.voting.votes.queries.recusals import get_recusals, list_entered_recusals, list_voting_sisters
 from govern.voting.votes.queries.roll import Opening, days_proposed, list_without_voter, plan_opening
+from govern.voting.votes.queries.rule_choice import first_vote_lacks_statutes
 from govern.voting.votes.queries.subjects import list_reviewing_departments
 from govern.voting.votes.queries.unreached import list_unreached
 from govern.voting.votes.queries.votes import VoteDetail, get_motion, get_vote, get_vote_detail
@@ -62,6 +64,8 @@ def opening(vote: VoteDetail) -> Response:
 
     If ``?closes_on=`` gives the day and there are no recusals to review, skip the form and show the final check.
     """
+    if first_vote_lacks_statutes() and (to_statutes := ask_for_statutes()):
+        return to_statutes
     recused: dict[str, str] = {}
     if vote.vote.follows_id:
         earlier = get_vote(vote.vote.follows_id)

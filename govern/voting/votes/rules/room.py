@@ -45,6 +45,8 @@ class InMeeting:
     waited: timedelta | None = None
     waives_notice: bool = False
     """The chair says that every voter is present, and agrees to decide words of which there was no notice."""
+    reconvened: bool = False
+    """The meeting is the second call of one on an earlier day."""
 
 
 def carrier_key(user_id: int | None, line_id: int | None) -> tuple[int | None, int | None]:
@@ -57,9 +59,11 @@ def minutes_to_second_call(terms: Terms) -> int:
     return terms.second_call.after_minutes if terms.second_call else 0
 
 
-def is_second_call(terms: Terms, waited: timedelta | None) -> bool:
-    """Whether the rule's quorum of the second call holds in a meeting; ``waited``: as in InMeeting."""
+def is_second_call(terms: Terms, waited: timedelta | None, *, reconvened: bool = False) -> bool:
+    """Whether the rule's quorum of the second call holds in a meeting; the arguments are as in InMeeting."""
     minutes = minutes_to_second_call(terms)
+    if terms.second_call and not minutes:
+        return reconvened
     return waited is not None and minutes > 0 and waited >= timedelta(minutes=minutes)
 
 
