@@ -109,6 +109,7 @@ def test_one_press_imports_and_invites_those_whom_the_preview_showed(secretary):
     address = upload(secretary, "members", PEOPLE)
     preview = secretary.get(address)
     assert "invite 2 people" in text_in(preview, "apply")
+    assert "Eva Lima has no email address" in text_in(preview, "warned")
     assert "Ana Reis, Voting representative" in text_in(preview, "created")
     answer = secretary.post(address, data={"invite": "y"}, follow_redirects=True)
     assert "2 people have been invited" in answer.text

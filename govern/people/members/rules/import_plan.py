@@ -45,6 +45,7 @@ from govern.people.members.rules.persons import (
     new_people,
     people_in,
     people_in_rows,
+    with_delegate,
 )
 from govern.tables.days import needs_order, order_in, rough_day
 from govern.tables.headings import key_of
@@ -593,7 +594,8 @@ class _Planner:
             return ()
         known_people = known.people if known else ()
         people = new_people(people_in_rows(people_cells), known_people)
-        for person in people:
+        invited = people if known else with_delegate(people)
+        for person in invited:
             if person.role is not None and not person.email:
                 why = _("%(name)s has no email address; enter it when you send the invitation", name=person.name)
                 self.plan.warned.append(RowFault(row, EMAIL, why))
