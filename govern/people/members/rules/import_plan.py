@@ -11,7 +11,7 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
 from govern.people.members.rules.addresses import PostalAddress
 from govern.people.members.rules.duplicates import Likeness, Lookalikes
-from govern.people.members.rules.import_cells import DAYS, FLAGS, JOINED, LEFT, is_unknown, understand
+from govern.people.members.rules.import_cells import DAYS, FLAGS, JOINED, LEFT, understand
 from govern.people.members.rules.import_columns import (
     MANY,
     NOTES,
@@ -32,10 +32,10 @@ from govern.people.members.rules.import_counts import (
 )
 from govern.people.members.rules.import_fees import names_fee, read_fees
 from govern.people.members.rules.import_notes import LONGEST_NOTES, add_notes, read_notes
+from govern.people.members.rules.import_rows import group_rows, read_people_cells
 from govern.people.members.rules.import_turnover import Amounts
 from govern.people.members.rules.persons import (
     EMAIL,
-    PERSON_FIELDS,
     Mailbox,
     Person,
     PersonCells,
@@ -43,7 +43,6 @@ from govern.people.members.rules.persons import (
     list_faulty_addresses,
     mailboxes,
     new_people,
-    people_in,
     people_in_rows,
     with_delegate,
 )
@@ -229,9 +228,9 @@ def plan_import(  # noqa: PLR0913 - the file, the register, and what was said ab
 
     readable = []
     bad_cells = {}
-    for row, rows_of_member in _rows_by_member(sheet, columns).items():
+    for row, rows_of_member in group_rows(sheet, columns).items():
         cells = rows_of_member[0]
-        people_cells = [_people_cells(one, columns) for one in rows_of_member]
+        people_cells = [read_people_cells(one, columns) for one in rows_of_member]
         member_cells = {name: cells[place] for name, place in columns.index.items() if name not in MANY}
         values, faults = understand(member_cells, order, given.get("decimal", ""))
         plan.names[row] = values.get("name") or values.get("code", "")
@@ -299,45 +298,6 @@ def _list_dates(sheet: Sheet, columns: Columns) -> list[Cell]:
     for _row, cells in sheet.rows:
         dates += [cells[place] for place in places]
     return dates
-
-
-def _rows_by_member(sheet: Sheet, columns: Columns) -> dict[int, list[Sequence[Cell]]]:
-    """Return the cells of all rows of each member, under the number of its first.
-
-    A further row of a member only names another person. It either repeats the member's cells, as address books do, or
-    leaves them empty, as merged cells do.
-    """
-    member_places = [place for name, place in columns.index.items() if name not in PERSON_FIELDS]
-    member_places += columns.counts[1:]
-    name_places = [columns.index[name] for name in ("name", "code") if name in columns.index]
-    people_by_first_row: dict[int, list[PersonCells]] = {}
-    first_row_by_member: dict[tuple[str, ...], int] = {}
-    rows_by_first_row: dict[int, list[Sequence[Cell]]] = {}
-    first_row_above = 0
-    for row, cells in sheet.rows:
-        people_cells = _people_cells(cells, columns)
-        member_cells = tuple(str(cells[place]) for place in member_places)
-        first_row = row
-        if people_in(people_cells):
-            if not any(member_cells):
-                first_row = first_row_above
-            elif any(cells[place] != "" for place in name_places):
-                first_row = first_row_by_member.setdefault(member_cells, row)
-        # An exact repetition stays a row of its own, so that it is refused as a duplicate and not silently dropped.
-        if first_row not in people_by_first_row or people_cells in people_by_first_row[first_row]:
-            first_row = row
-        people_by_first_row.setdefault(first_row, []).append(people_cells)
-        rows_by_first_row.setdefault(first_row, []).append(cells)
-        first_row_above = first_row
-    return rows_by_first_row
-
-
-def _people_cells(cells: Sequence[Cell], columns: Columns) -> PersonCells:
-    people_cells = []
-    for name, place in columns.people:
-        text = "" if is_unknown(cells[place]) else str(cells[place])
-        people_cells.append((name, text))
-    return tuple(people_cells)
 
 
 def _take_impossible_joining(values: dict[str, Any], today: date) -> list[tuple[str, str]]:
