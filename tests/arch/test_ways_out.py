@@ -56,6 +56,7 @@ WHEN_NEEDED = {
     "/move-in/board": "while the board has no seats, or a vacant one",
     "/people/uninvited": "while imported offices wait for their invitations",
     "/public/": "to visitors, by the cluster's own site",
+    "/sign-in/forgotten": "to visitors, by the sign-in page",
     "/sign-in/link-sent": "after a link was asked for",
     "/styleguide": "to developers",
     "/votes/unreached": "when somebody has missed several calls to vote",
