@@ -85,8 +85,9 @@ def bill(ada):
 
 
 def open_vote(ada):
-    """The assembly is there from the founding on, with its ordinary rule; without colleges all vote together."""
+    """The assembly is there from the founding on. Its default rule is confirmed before the first vote."""
     ada.goto("/votes/new")
+    ada.press("Save and confirm")
     ada.send(Question="Shall we buy a boat?", Text_to_be_voted_on="We buy a boat.")
     ada.press("Open", role="link")
     ada.send()

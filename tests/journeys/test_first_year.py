@@ -89,6 +89,9 @@ def bring_members(ada, house):
     ada.goto(plan)
     ada.press("Import and send invitations")
     assert "40 people have been invited" in ada.page.inner_text("main")
+    ada.press("Save and confirm")
+    ada.press("Do this later", role="link")
+    ada.press("Set the dues", role="link")
 
 
 def enter_fee_scale(ada):

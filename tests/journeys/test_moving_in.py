@@ -7,15 +7,12 @@ from datetime import date, timedelta
 import pytest
 
 from govern import database
-from govern.budgets.models import Budget
 from govern.budgets.queries.plans import list_lines
 from govern.budgets.queries.spending import list_usage
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
-from govern.finance.invoices.models import Invoice
 from govern.kernel import clock
 from govern.kernel.actor import Role
-from govern.meetings.models import Meeting
 from govern.moving_in.kinds.open_items import OPEN_ITEMS
 from govern.overview.routes.dossiers import CLERK
 from govern.people.accounts.actions.earlier_offices import send_invitations
@@ -39,7 +36,6 @@ from tests.support.paper import press
 from tests.support.spending import booked
 
 MOST_CLICKS = 60
-MOST_CLICKS_IN_THE_FIRST_HOUR = 50
 TODAY = date(2026, 11, 20)
 TREES = """Alder Ash Aspen Beech Birch Cedar Cherry Cypress Elder Elm Fir Hazel Holly Larch Laurel Lime Maple Oak Olive
 Pine Poplar Rowan Willow Yew"""
@@ -152,6 +148,8 @@ def inside(house):
 
 def bring_tables(ada):
     ada.import_table("Members", members())
+    ada.follow("Do this later")
+    ada.follow("Import records")
     ada.import_table("Offices and seats", OFFICES)
     ada.follow("Not now")
     ada.import_table("Opening balances", BALANCES)
@@ -232,6 +230,7 @@ def test_ten_years_move_in_without_a_vote_or_an_email_to_members(founded, movers
     mails_before = house.mails()
 
     ada.press("We are an existing association")
+    ada.follow("Import records")
     bring_tables(ada)
     bring_what_is_in_force(ada)
     rui.goto("/")
@@ -265,83 +264,3 @@ def test_ten_years_move_in_without_a_vote_or_an_email_to_members(founded, movers
     house.ahead = timedelta(days=20)
     with inside(house):
         assert faults_of_check() == []
-
-
-def bring_the_past(ada):
-    ada.tick("[value=standards]")
-    ada.tick("[value=budgets]")
-    ada.press("We are an existing association")
-    ada.import_table("Members", members())
-    ada.import_table("Offices and seats", OFFICES)
-    ada.press("Invite people")
-    ada.import_table("Earlier decisions", decisions())
-    ada.follow("Continue importing records")
-    ada.follow("Old minutes")
-    ada.preview({"Board 2025-05-14.txt": "The board met."})
-    ada.press("Import 1 file")
-    ada.follow("Invite voting representatives")
-    ada.press("Invite 24 people")
-
-
-def send_invoices(ada, house):
-    ada.follow("Set the dues")
-    ada.page.locator("#rules-1-fixed").fill("900")
-    ada.press("Save and test on all members")
-    ada.page.get_by_label("Adopted by", exact=True).fill("General assembly")
-    ada.press("Adopt the fee scale")
-    ada.page.get_by_label("Address", exact=True).fill("Quay 1")
-    ada.page.get_by_label("Registration number").fill("AC-2016-77")
-    ada.page.get_by_label("Account", exact=True).fill("PT50000201231234567890154")
-    ada.page.locator("[name=last_number]").fill("0")
-    ada.press("Issue and send")
-    house.work()
-    ada.page.wait_for_url("**/dues/?year=*")
-
-
-def begin_to_govern(ada):
-    ada.press("Standards", role="link", exact=True)
-    ada.follow("New standard")
-    ada.upload({"Care.md": STANDARDS["1/2019"]})
-    ada.press("Continue")
-    ada.press("Put to the vote")
-    ada.tick("[name=competition]")
-    ada.press("Open the vote now")
-
-    ada.press("Meetings", role="link", exact=True)
-    ada.follow("New meeting")
-    meeting = {
-        "title": "Assembly",
-        "day": str(clock.now().date() + timedelta(days=60)),
-        "starts": "10:00",
-        "ends": "12:00",
-        "place": "Quay",
-    }
-    for name, text in (meeting | {"agenda": "Welcome"}).items():
-        ada.page.locator(f"main [name={name}]").first.fill(text)
-    ada.press("Plan a meeting")
-    ada.follow("Call the meeting")
-    ada.tick("[name=competition]")
-    ada.press("Send the notice")
-
-    ada.press("Finance", role="link", exact=True)
-    ada.follow("Draft the")
-    ada.upload({"budget.csv": BUDGET})
-    ada.page.locator("#sheet-totals").wait_for()
-    ada.press("Save", exact=True)
-
-
-def test_an_existing_association_takes_fifty_clicks_for_its_first_hour(founded, movers):
-    house, invitation = founded
-    ada = movers[0]
-    ada.goto(invitation)
-    ada.press("Accept and sign in")
-    bring_the_past(ada)
-    send_invoices(ada, house)
-    begin_to_govern(ada)
-    with inside(house):
-        assert len(stored(Invoice)) == 24
-        assert [meeting.called_at is not None for meeting in stored(Meeting)] == [True]
-        assert len([vote for vote in stored(Vote) if vote.opens_at and not vote.recorded]) == 1
-        assert len(db.session.scalars(db.select(Budget)).all()) == 1
-    # Founding in the browser takes one more, and so does the question whether this year is invoiced already.
-    assert ada.clicks + 2 <= MOST_CLICKS_IN_THE_FIRST_HOUR

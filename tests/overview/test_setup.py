@@ -3,11 +3,11 @@
 import lxml.html
 import pytest
 
-from govern.people.members.models import Member
-from tests.support.moving_in import stored
 from govern.people.bodies.rules import BodyKind
+from govern.people.members.models import Member
 from govern.services.cluster.rules.settings import Extra
 from tests.support import factories
+from tests.support.moving_in import stored
 from tests.support.pages import has
 from tests.support.statutes import PAGE, answer_statutes
 

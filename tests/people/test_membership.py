@@ -73,7 +73,7 @@ def test_an_application_names_a_country_of_the_list(app, house):
 def test_an_application_is_admitted_by_the_boards_vote(app, house):
     address, vote_id = brought_to_the_board(app, house)
     visitor = app.test_client()
-    assert "Put to the board" in visitor.get(address).text
+    assert "Being voted on" in visitor.get(address).text
     decide(app, house, vote_id, Choice.YES, Choice.YES, Choice.NO)
     found = db.session.scalar(select(Application))
     assert (found.outcome, found.decision) == ("admitted", "2026-001")

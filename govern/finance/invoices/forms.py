@@ -12,7 +12,7 @@ from wtforms.validators import InputRequired, Length, Optional, Regexp
 from govern.finance.invoices.rules.sender import INVOICES, NOTICES, Sender
 from govern.finance.invoices.rules.tax import EXEMPT, OUTSIDE, TAXED, rate_text
 from govern.kernel.messages import pgettext
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import country_here
 from govern.web.amounts import number_for_form
 from govern.web.base_form import FlaskForm
 from govern.web.choices import SelectChoice
@@ -72,7 +72,7 @@ class SenderForm(FlaskForm):
         if not sender.address:
             # A new cluster is offered notices. One that bills already must not change over by saving something else.
             shown["issues"] = NOTICES
-            shown["country"] = get_cluster().country
+            shown["country"] = sender.country or country_here()
         for name, value in shown.items():
             if name in self and value:
                 self[name].data = value

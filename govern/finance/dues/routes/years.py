@@ -1,7 +1,6 @@
 """Opening a fiscal year with a preview, issuing its invoices; tariffs."""
 
 from collections.abc import Callable
-from dataclasses import replace
 from typing import Any
 
 from flask import redirect, request, url_for
@@ -41,7 +40,7 @@ from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.rules.periods import check_open
 from govern.kernel import messages
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.services.cluster.queries import country_here, get_cluster, today_here
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.actions.exports import start_export
 from govern.services.files.models import ExportJob
 from govern.web.access import actor, allow
@@ -158,7 +157,7 @@ def _issue_form(**given: Any) -> YearIssueForm:
     form = YearIssueForm(**given) if may_be_paid(sender) else FirstIssueForm(**given)
     form.issued_on.data = form.issued_on.data or today_here()
     if isinstance(form, FirstIssueForm) and not form.is_submitted():
-        form.fill(replace(sender, country=sender.country or country_here()))
+        form.fill(sender)
     return form
 
 
