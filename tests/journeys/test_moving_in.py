@@ -34,6 +34,7 @@ from tests.support.client import CheckedClient
 from tests.support.moving_in import faults_of_check, stored
 from tests.support.paper import press
 from tests.support.spending import booked
+from tests.support.statutes import answer_statutes
 
 MOST_CLICKS = 60
 TODAY = date(2026, 11, 20)
@@ -256,6 +257,7 @@ def test_ten_years_move_in_without_a_vote_or_an_email_to_members(founded, movers
         assert sorted(owed.values()) == [-150, 1500]
         assert "R-2026-014" in owed
         secretary = house.app.test_client().as_user(1, "staff")
+        answer_statutes(secretary)
         complain_under_the_old_standard(house.app, secretary)
         fairs = list_lines(2026, TODAY)[0]
         assert booked(secretary, "700.00", f"line:2026-{fairs.code}").status_code == 303

@@ -28,6 +28,7 @@ from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.queries.profiles import find_profile_for
 from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Motion, Vote
+from govern.voting.votes.queries.rule_choice import propose_rule
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_vote_detail, votes_of
 from govern.voting.votes.queries.wording import readable
@@ -146,7 +147,8 @@ def _usual_rule_code() -> str:
     rule = find_profile_for("budget", today_here())
     if rule:
         return rule.code
-    return find_last_rule_code() or ""
+    ordinary = propose_rule("ordinary", today_here())
+    return find_last_rule_code() or (ordinary.code if ordinary else "")
 
 
 @bp.post(f"/{YEAR}/draft/sums")
