@@ -136,6 +136,15 @@ def test_a_change_reaches_the_rules_that_said_the_same_and_no_others(cluster, se
     assert has(secretary.get(PAGE), "other-rules")
 
 
+def test_changing_the_statutes_has_a_second_call_only_where_the_page_says_so(cluster, secretary):
+    answer_statutes(secretary, second_call="30 0", amending_second_quorum="no_call")
+    assert terms_of(rule_for("statutes", cluster.assembly_id)).second_call is None
+    assert shown_answers(secretary)["amending_second_quorum"] == "no_call"
+
+    answer_statutes(secretary, second_call="0 7", amending_second_quorum="same")
+    assert terms_of(rule_for("statutes", cluster.assembly_id)).second_call.after_days == 7
+
+
 def test_what_the_page_does_not_ask_is_kept(cluster, secretary):
     ordinary = rule_for("ordinary", cluster.assembly_id)
     rule = simple(quorum=[{"share": "7/20", "number": 4, "whichever": "less"}], silence="abstention")

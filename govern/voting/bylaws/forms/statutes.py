@@ -21,6 +21,7 @@ from govern.voting.bylaws.rules.statutes import (
     Statutes,
     Threshold,
     Votes,
+    Voting,
     Wait,
     follow_ordinary,
     read_voting,
@@ -33,6 +34,7 @@ from govern.web.forms import EditForm, Required, editing
 
 NONE = "none"
 SAME = "same"
+NO_SECOND_CALL = "no_call"
 MORE_THAN_HALF = Threshold(Fraction(1, 2), "more_than")
 QUORUMS = [
     *(Threshold(Fraction(share)) for share in ("1/20", "1/10", "3/20", "1/5", "1/4", "3/10", "1/3", "2/5", "1/2")),
@@ -147,9 +149,14 @@ class StatutesForm(EditForm):
             majority=_read_threshold(self.amending_majority) if has_own_majority else ordinary.majority,
             base=ordinary.base if self.amending_base.data == SAME else self.amending_base.data,
             quorum=_read_own_quorum(self.amending_quorum, own.quorum, ordinary.quorum),
-            second_quorum=_read_own_quorum(self.amending_second_quorum, own.second_quorum, ordinary.second_quorum),
         )
-        return write_voting(bylaw, answered)
+        if self.amending_second_quorum.data == NO_SECOND_CALL:
+            return write_voting(bylaw, replace(answered, second_call=None))
+        wait = answered.second_call or ordinary.second_call
+        if self.amending_second_quorum.data == SAME:
+            wait = ordinary.second_call
+        second_quorum = _read_own_quorum(self.amending_second_quorum, own.second_quorum, ordinary.second_quorum)
+        return write_voting(bylaw, replace(answered, second_call=wait, second_quorum=second_quorum))
 
     def _read_board(self, stored: Bylaw) -> Bylaw:
         voting = read_voting(stored)
@@ -175,7 +182,8 @@ def statutes_form(stored: Statutes) -> StatutesForm:
     form.quorum.choices = _quorum_choices(assembly.quorum)
     form.second_quorum.choices = _quorum_choices(assembly.second_quorum)
     form.amending_quorum.choices = same + _quorum_choices(amending.quorum)
-    form.amending_second_quorum.choices = same + _quorum_choices(amending.second_quorum)
+    no_call = [SelectChoice(NO_SECOND_CALL, _("no second call"))]
+    form.amending_second_quorum.choices = same + no_call + _quorum_choices(amending.second_quorum)
     form.board_quorum.choices = _quorum_choices(board.quorum)
     form.majority.choices = _majority_choices(assembly.majority)
     form.amending_majority.choices = same + _majority_choices(amending.majority)
@@ -206,7 +214,7 @@ def _form_data(stored: Statutes) -> dict[str, Any]:
         "amending_majority": SAME if amending.majority == assembly.majority else _key(amending.majority),
         "amending_base": SAME if amending.base == assembly.base else amending.base,
         "amending_quorum": _own_key(amending.quorum, assembly.quorum),
-        "amending_second_quorum": _own_key(amending.second_quorum, assembly.second_quorum),
+        "amending_second_quorum": _own_second_call_key(amending, assembly),
         "board_notice_days": stored.board_notice_days,
         "board_quorum": _key(board.quorum.threshold),
         "board_number": board.quorum.number,
@@ -224,6 +232,12 @@ def _key(threshold: Threshold | None) -> str:
 
 def _own_key(own: Attendance, ordinary: Attendance) -> str:
     return SAME if own == ordinary else _key(own.threshold)
+
+
+def _own_second_call_key(own: Voting, ordinary: Voting) -> str:
+    if (own.second_call, own.second_quorum) == (ordinary.second_call, ordinary.second_quorum):
+        return SAME
+    return _key(own.second_quorum.threshold) if own.second_call else NO_SECOND_CALL
 
 
 def _read_threshold(field: Field) -> Threshold | None:
