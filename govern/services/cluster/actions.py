@@ -292,7 +292,7 @@ def skip_step(actor: Actor, step: str) -> None:
 
 
 def note_setup(step: str) -> None:
-    """Remember an answer or a finished step of the set-up list. Only Home reads it, so it is not logged."""
+    """Remember an answer or a finished step of the set-up list. It is not logged."""
     db.session.execute(upsert_into(SetupSkip).values(step=step, at=clock.now()).on_conflict_do_nothing())
 
 
