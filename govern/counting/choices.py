@@ -8,7 +8,7 @@ Count = Literal["heads", "weight"]
 Base = Literal["cast", "present", "entitled"]
 Comparison = Literal["at_least", "more_than", "at_most"]
 Answer = Literal["yes", "no", "abstain", "blank"]
-TieRule = Literal["rejected", "casting_vote"]
+TieRule = Literal["rejected", "casting_vote", "casting_vote_of_present"]
 Silence = Literal["none", "abstention", "consent"]
 
 COUNTS = {"heads": _("members or seats"), "weight": _("votes by dues")}
@@ -21,7 +21,11 @@ COMPARISONS = {"at_least": _("at least"), "more_than": _("more than"), "at_most"
 LEAST = {name: COMPARISONS[name] for name in ("at_least", "more_than")}
 ANSWERS = {"yes": _("in favour"), "no": _("against"), "abstain": _("abstentions"), "blank": _("blank")}
 WHICHEVER = {"greater": _("the greater"), "less": _("the lesser")}
-TIES = {"rejected": _("the motion is rejected"), "casting_vote": _("the chair's vote decides")}
+TIES = {
+    "rejected": _("the motion is rejected"),
+    "casting_vote": _("the chair's vote decides"),
+    "casting_vote_of_present": _("the chair's vote decides, even under a majority of those present"),
+}
 SILENCES = {
     "none": _("took no part"),
     "abstention": _("abstains (written procedure)"),

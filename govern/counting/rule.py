@@ -173,7 +173,7 @@ def _tie(tie: TieRule, of: VotersRule) -> Message | None:
     """Return the sentence on what a tie means, or None for a rule under which none can arise, such as two thirds."""
     if not of.rule.can_tie:
         return None
-    if tie == "casting_vote":
+    if tie != "rejected":
         return _("On a tie the casting vote decides.")
     return _("A tie rejects the motion.")
 
@@ -248,7 +248,9 @@ class Rule(Declared):
         if len(self.criteria) != 1:
             return False
         (only,) = self.criteria
-        decides = (only.of, only.base, only.comparison) == ("yes", "cast", "more_than")
+        # This takes a value of its own: votes under "casting_vote" and such a majority were declared without a tie.
+        bases = {"cast", "present"} if self.tie == "casting_vote_of_present" else {"cast"}
+        decides = (only.of, only.comparison) == ("yes", "more_than") and only.base in bases
         return decides and only.threshold == Fraction(1, 2)
 
     def check(self, node: Node) -> None:

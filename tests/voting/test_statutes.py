@@ -145,6 +145,25 @@ def test_changing_the_statutes_has_a_second_call_only_where_the_page_says_so(clu
     assert terms_of(rule_for("statutes", cluster.assembly_id)).second_call.after_days == 7
 
 
+@pytest.mark.parametrize("base", ["cast", "present"])
+def test_the_chair_decides_a_tie_under_either_simple_majority(cluster, secretary, base):
+    answer_statutes(secretary, board_base=base, casting_vote=True)
+    assert "the casting vote decides" in text_in(secretary.get(PAGE), "said-back")
+    vote_id = open_until(cluster, draft_vote(cluster, "ordinary-board"), 16)
+    voters = (cluster.chair, cluster.vice_chair, cluster.treasurer, cluster.seated_delegate)
+    for person, choice in zip(voters, ("yes", "yes", "no", "no"), strict=True):
+        client = person.client(f"seat:{person.seat_id}")
+        assert client.post(f"/votes/{vote_id}/ballots", data={"choice": choice}).status_code == 303
+    with on(18):
+        work()
+    assert [decision.outcome for decision in stored(Decision)] == ["adopted"]
+
+
+def test_a_casting_vote_that_could_never_decide_is_refused(cluster, secretary):
+    refused = save(secretary, opened(secretary, PAGE), board_majority="at_least 2/3", casting_vote=True)
+    assert "can only decide a tie" in refusal(refused)
+
+
 def test_what_the_page_does_not_ask_is_kept(cluster, secretary):
     ordinary = rule_for("ordinary", cluster.assembly_id)
     rule = simple(quorum=[{"share": "7/20", "number": 4, "whichever": "less"}], silence="abstention")

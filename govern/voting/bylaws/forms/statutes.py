@@ -111,6 +111,13 @@ class StatutesForm(EditForm):
         if field.data and self.number.data and self.votes.data == Votes.WEIGHTED_QUORUM:
             raise ValidationError(_("You can only tick this if the quorum counts members."))
 
+    def validate_casting_vote(self, field: Field) -> None:
+        can_tie = self.board_majority.data == _key(MORE_THAN_HALF) and self.board_base.data != "entitled"
+        if field.data and not can_tie:
+            raise ValidationError(
+                _("The chair can only decide a tie if more than half of the votes, or of those present, is needed.")
+            )
+
     def read(self, stored: Statutes) -> Statutes:
         """Return the statutes with what was answered."""
         assembly = self._read_assembly(stored.assembly)

@@ -305,7 +305,7 @@ def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
         check_method(terms)
         beside: dict[str, Any] = read_parameters(Bylaw, form) | {"body": body.name, "noun": noun_of(body.kind)}
         bylaw = Bylaw(rule, terms, **beside)
-        presided = body.kind is not BodyKind.ASSEMBLY or form["tie"].data == "casting_vote"
+        presided = body.kind is not BodyKind.ASSEMBLY or form["tie"].data != "rejected"
         simulation = None
         category_names = {}
         if on_roll:

@@ -304,7 +304,7 @@ def check_alike(roll: Sequence[RollLine], rule: Rule, *, between_options: bool) 
     if between_options:
         # Casting votes and majorities by college are for motions only.
         return
-    if rule.tie == "casting_vote":
+    if rule.tie != "rejected":
         raise RuleBrokenError(
             _(
                 "Under this rule, the chair's vote breaks a tie, but a secret ballot cannot show how the "

@@ -208,7 +208,7 @@ def _ways_to_pass(rule: Rule, voices: Sequence[Voice]) -> Iterator[tuple[list[Bo
             heads = max(0, len(voices) - rule.blocking_heads + 1)
             yield [*others, *colleges, Bound(None, "heads", heads)], []
         casting = [voice for voice in voices if voice.casting]
-        if rule.tie == "casting_vote" and casting and rule.can_tie:
+        if rule.tie != "rejected" and casting and rule.can_tie:
             # With the chair on its side, a coalition needs only a tie.
             level = [_bound_of(replace(each, comparison="at_least"), voices) for each in rule.criteria]
             yield [*level, *colleges], casting
@@ -271,7 +271,7 @@ def _largest_losers(rule: Rule, voices: Sequence[Voice]) -> Iterator[list[Voice]
     casting = [voice for voice in voices if voice.casting]
     for criterion in rule.criteria:
         bounds = [_bound_of(criterion, voices)]
-        if rule.tie == "casting_vote" and rule.can_tie:
+        if rule.tie != "rejected" and rule.can_tie:
             bounds.append(_bound_of(replace(criterion, comparison="at_least"), voices))
         for bound in bounds:
             for kept_out in ((), casting):

@@ -85,7 +85,7 @@ def read_voting(bylaw: Bylaw) -> Voting:
         second_quorum=_read_attendance(call.quorum if call else ()),
         majority=Threshold(criterion.threshold, criterion.comparison) if criterion else None,
         base=criterion.base if criterion else "cast",
-        casting_vote=bylaw.rule.tie == "casting_vote",
+        casting_vote=bylaw.rule.tie != "rejected" and bylaw.rule.can_tie,
         proxies=bylaw.terms.proxies,
         outside=bylaw.terms.outside_meeting,
     )
@@ -102,10 +102,8 @@ def write_voting(bylaw: Bylaw, voting: Voting) -> Bylaw:
     rule = _write_majority(bylaw.rule, voting, is_reweighted=is_reweighted)
     if is_reweighted or voting.quorum != stored.quorum:
         rule = replace(rule, quorum=_write_attendance(rule.quorum, voting.quorum, quorum_count))
-    if voting.casting_vote != stored.casting_vote:
-        rule = replace(rule, tie="casting_vote" if voting.casting_vote else "rejected")
-    if rule != bylaw.rule and not rule.can_tie:
-        rule = replace(rule, tie="rejected")
+    if rule != bylaw.rule or voting.casting_vote != stored.casting_vote:
+        rule = _write_tie(rule, voting)
 
     call = None
     if voting.second_call is not None:
@@ -176,6 +174,14 @@ def _write_majority(rule: Rule, voting: Voting, *, is_reweighted: bool) -> Rule:
         return replace(rule, criteria=(written, *rule.criteria))
     written = replace(written, name=stored.name, count=count if is_reweighted else stored.count)
     return replace(rule, criteria=tuple(written if each is stored else each for each in rule.criteria))
+
+
+def _write_tie(rule: Rule, voting: Voting) -> Rule:
+    """Give the chair a casting vote if that was answered, and the majority is one under which a tie can arise."""
+    casting = replace(rule, tie="casting_vote_of_present" if voting.base == "present" else "casting_vote")
+    if voting.casting_vote and casting.can_tie:
+        return casting
+    return replace(rule, tie="rejected")
 
 
 def _read_votes(bylaw: Bylaw) -> Votes:

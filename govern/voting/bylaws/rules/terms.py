@@ -414,7 +414,7 @@ def check_terms(terms: Terms) -> None:
 def check_body(rule: Rule, terms: Terms, *, by_seats: bool) -> None:
     """Refuse what a rule promises and its body cannot do. ``by_seats``: seats vote there, and not members."""
     faults: list[str] = []
-    if rule.tie == "casting_vote" and not by_seats:
+    if rule.tie != "rejected" and not by_seats:
         faults.append(
             _("Nobody has a casting vote in an assembly. Set the rule so that a tie means the motion is rejected.")
         )
