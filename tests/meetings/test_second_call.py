@@ -10,6 +10,7 @@ from govern.kernel import clock
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.recording import record_held, record_planned
 from govern.meetings.models import Correction
+from govern.meetings.queries.decided import list_decided
 from govern.meetings.queries.seal import facts_of, read_whole
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.votes.models import Decision
@@ -74,6 +75,15 @@ def test_a_rule_without_a_second_call_keeps_its_quorum(hall):
     write_up(hall)
     hall.tick_second_call()
     hall.write(rule=hall.statutes)
+    assert hall.shown_to_confirmer() == {}
+
+
+def test_an_item_about_the_statutes_is_written_under_their_rule(hall):
+    hall.call()
+    write_up(hall)
+    hall.tick_second_call()
+    hall.write(position=4)
+    assert [decided.profile_id for decided in list_decided(hall.key)] == [hall.statutes]
     assert hall.shown_to_confirmer() == {}
 
 

@@ -18,6 +18,7 @@ from govern.meetings.forms.decided import DecidedForm
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TITLE
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.bylaws import find_rule_for_title
 from govern.meetings.queries.decided_checks import list_offered_rules
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.open_tasks import list_tasks_of_body
@@ -147,6 +148,9 @@ class MarkForms:
         form = MarkedDecisionForm(typed, prefix=prefix)
         form.offer_items(self.items)
         form.rule.choices = [SelectChoice(rule.id, rule.shown_name) for rule in self.rules]
+        title = next((item.title for item in self.items if item.id == form.item.data), form.heading.data or "")
+        if not form.rule.data and (meant := find_rule_for_title(title, self.rules)):
+            form.rule.data = meant.id
         if self._prepared:
             form.vote.choices = [SelectChoice("", _("Choose")), SelectChoice("0", _("No")), *self._prepared]
             form.waiting_drafts = self._offered_drafts

@@ -20,6 +20,7 @@ from govern.voting.bylaws.queries.profiles import (
     terms_of,
 )
 from govern.voting.bylaws.queries.statutes import are_statutes_confirmed
+from govern.voting.bylaws.rules.purposes import find_named_purpose
 from govern.voting.votes.rules.room import minutes_to_second_call
 
 ORDINARY = "ordinary"
@@ -53,6 +54,12 @@ def list_rules(meeting: Meeting, day: date | None = None) -> list[RuleProfile]:
         # A meeting that is recorded afterwards may be older than the body's rule in Govern.
         return [rule for rule in filter_in_force(adopted, today_here()) if rule.body_id == meeting.body_id]
     return rules
+
+
+def find_rule_for_title(title: str, rules: Sequence[RuleProfile]) -> RuleProfile | None:
+    """Return the rule for statutes or budgets among these, if an item with this title is about them."""
+    purpose = find_named_purpose(title)
+    return choose_for(purpose, rules) if purpose else None
 
 
 def second_call_after(meeting: Meeting, rules: Sequence[RuleProfile] | None = None) -> int:

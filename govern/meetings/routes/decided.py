@@ -14,6 +14,7 @@ from govern.meetings.actions.decided_corrections import correct_decided
 from govern.meetings.actions.minuted_elections import mark_seats_checked
 from govern.meetings.forms.decided import DecidedForm, StatedFiguresForm
 from govern.meetings.models import AgendaItem, ItemDecision
+from govern.meetings.queries.bylaws import find_rule_for_title
 from govern.meetings.queries.decided import IS_SETTLED, get_decided, list_decided, list_replaceable
 from govern.meetings.queries.decided_checks import list_offered_rules
 from govern.meetings.queries.decided_corrections import (
@@ -182,6 +183,8 @@ def back_from_decided(item: AgendaItem) -> Response:
 def _offer_rules(form: DecidedForm, item: AgendaItem) -> list[RuleProfile]:
     rules = list_offered_rules(item.meeting)
     form.rule.choices = [SelectChoice(rule.id, rule.shown_name) for rule in rules]
+    if not form.rule.data and (meant := find_rule_for_title(item.title, rules)):
+        form.rule.data = meant.id
     return rules
 
 
