@@ -314,7 +314,7 @@ def flash_message(
     if kind == "ok" and is_own_mail_waiting():
         kind = "warn"
         text = _("%(done)s No email has been sent yet.", done=text)
-    flash(dumps({"text": str(text), "href": href, "href_text": href_text}), kind)
+    flash(dumps({"text": str(text), "href": href, "href_text": href_text and str(href_text)}), kind)
 
 
 def countries() -> dict[str, str]:

@@ -7,8 +7,8 @@ from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
 from govern.services.cluster.rules.settings import Extra
 from tests.support import factories
-from tests.support.moving_in import stored
-from tests.support.pages import has
+from tests.support.moving_in import stored, upload
+from tests.support.pages import flashed, has
 from tests.support.statutes import PAGE, answer_statutes
 
 MEMBERS = "/move-in/tables/members"
@@ -60,3 +60,14 @@ def test_a_cluster_at_work_is_asked_for_its_statutes_alone(secretary):
     secretary.post("/set-up/tariff/skip")
     assert steps(secretary) == [PAGE]
     assert not has(secretary.get("/"), "past")
+
+
+def test_an_import_leads_on_in_the_readers_language(app, at_d):
+    factories.cluster(locale="es", has_statutes=False)
+    secretary = app.test_client().as_user(factories.staff(), "staff")
+    secretary.get("/")
+    table = "Nombre;RUT;Dirección;Comuna;Correo contabilidad\nSur;76.086.428-5;Prat 12;Talca;pagos@sur.example\n"
+    led_on = secretary.post(upload(secretary, "members", table), follow_redirects=True)
+    assert "Ver " in flashed(led_on)
+    [member] = stored(Member)
+    assert (member.street, member.town, member.tax_number) == ("Prat 12", "Talca", "76.086.428-5")

@@ -24,7 +24,7 @@ from tests.support.accounts import HASHED, PASSWORD, hash_cheaply, is_in, sign_i
 from tests.support.bills import submit
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import stored
-from tests.support.pages import hidden, leads_to, refusal
+from tests.support.pages import hidden, leads_to, refusal, text_in
 
 pytestmark = pytest.mark.ci
 
@@ -170,6 +170,7 @@ def test_the_secretariat_neither_takes_the_address_nor_agrees_with_itself(house)
 
 def test_nobody_asks_while_she_can_vote(house):
     story.open_now(house, story.prepare(house, house.rule))
+    assert "open vote" in text_in(house.asker.get(f"/people/{house.ana}/lost-mailbox"), "not-now")
     assert "open vote" in refusal(ask(house))
 
 

@@ -24,7 +24,8 @@ from tests.support import votes as story
 from tests.support.bills import fill
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import stored
-from tests.support.pages import text_in
+from tests.support.pages import flashed, text_in
+from tests.support.seats import leave
 
 pytestmark = pytest.mark.ci
 
@@ -129,3 +130,22 @@ def test_an_old_invitation_accepts_nothing_past_a_second_step(lite_app, house):
     db.session.commit()
     assert lite_app.test_client().post(path, data={"name": "Nia Brook", "also": later_id}).status_code == 410
     assert list_waiting() == [Role.DELEGATE, Role.AUDITOR]
+
+
+def test_nobody_is_promised_an_email_for_a_successor_whose_invitation_covers_the_seat(lite_app, house):
+    row = BoardRow(
+        "Omar Lind",
+        "omar@example.org",
+        None,
+        carries_treasurer=False,
+        seat_id=None,
+        label="President",
+        facts=ORDINARY_SEAT,
+    )
+    fill_board(house.secretary_actor, [row])
+    omar = stored(Appointment)[-1].user_id
+    secretary = lite_app.test_client().as_user(house.staff_user)
+    left = leave(secretary, omar, name="Nia Brook", email=NIA)
+    said = flashed(secretary.get(left.location))
+    assert "already has an invitation" in said
+    assert "will get an email" not in said

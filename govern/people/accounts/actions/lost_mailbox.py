@@ -39,16 +39,21 @@ def check_address_rescue(actor: Actor, user: User, email: str) -> None:
     _check_nothing_at_stake(user)
 
 
-def _check_nothing_at_stake(user: User) -> None:
+def why_not_now(user: User) -> str:
+    """Say why the person's address cannot be replaced at present; "" if it can."""
     holds_key = any(duty.is_key for duty in list_duties(user.id))
-    if holds_key or signals.vote_links.get().is_voter_now(user.id):
-        raise RuleBrokenError(
-            _(
-                "The address cannot be replaced while %(name)s can take part in an open vote or is a key holder "
-                "for one. Try again when the vote is over.",
-                name=user.name,
-            )
-        )
+    if not holds_key and not signals.vote_links.get().is_voter_now(user.id):
+        return ""
+    return _(
+        "The address cannot be replaced while %(name)s can take part in an open vote or is a key holder "
+        "for one. Try again when the vote is over.",
+        name=user.name,
+    )
+
+
+def _check_nothing_at_stake(user: User) -> None:
+    if why := why_not_now(user):
+        raise RuleBrokenError(why)
 
 
 def send_link_to_new_address(request: Rescue, when: str) -> None:

@@ -17,6 +17,7 @@ from govern.people.accounts.actions.leaving import Handover, see_off
 from govern.people.accounts.actions.mails import appointment_text, with_role
 from govern.people.accounts.forms import LeavingForm, OtherRolesForm, knows_whose
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.invited import is_covered
 from govern.people.accounts.queries.leaving import (
     Person,
     count_devices,
@@ -115,7 +116,9 @@ def _say_what_was_done(user: User, handover: Handover, last_day: date) -> None:
             _("%(name)s is taking over the following: %(what)s.", name=handover.began[0].user.name, what=taken)
         )
     for appointment in handover.began:
-        if appointment.awaits is Awaits.PERSON:
+        if appointment.awaits is Awaits.PERSON and is_covered(appointment):
+            sentences.append(_("This person already has an invitation, which now covers this role too."))
+        elif appointment.awaits is Awaits.PERSON:
             sentences.append(
                 _(
                     "%(name)s will get an email and can take up the role once they have accepted.",

@@ -8,7 +8,12 @@ from werkzeug.wrappers import Response
 
 from govern.kernel.actor import Actor
 from govern.people.accounts.actions import rescue as rescue_actions
-from govern.people.accounts.actions.lost_mailbox import describe_wait, finish_address_rescue, get_address_rescue
+from govern.people.accounts.actions.lost_mailbox import (
+    describe_wait,
+    finish_address_rescue,
+    get_address_rescue,
+    why_not_now,
+)
 from govern.people.accounts.actions.mailboxes import send_password_link as password_link
 from govern.people.accounts.forms import LostMailboxForm, RescueForm
 from govern.people.accounts.models import Rescue, User
@@ -123,7 +128,10 @@ def _mailbox_page(user: User, form: LostMailboxForm) -> Response:
     rescue = find_rescue(user.id, of_address=True)
     asked = describe_rescue(rescue) if rescue else None
     wait = describe_wait(rescue) if rescue and rescue.due_at else ""
-    return page("accounts/lost_mailbox.html", form=form, user=user, rescue=rescue, asked=asked, wait=wait)
+    why_not = "" if form.errors else why_not_now(user)
+    return page(
+        "accounts/lost_mailbox.html", form=form, user=user, rescue=rescue, asked=asked, wait=wait, why_not=why_not
+    )
 
 
 @bp.route("/new-address/<token>", methods=["GET", "POST"])
