@@ -9,13 +9,12 @@ from govern.demo.bylaws import BYLAWS
 from govern.demo.people import HEALTH_LIAISON, ORGANISATIONS, RECORDS, TOURISM_DEPUTY, TOURISM_LIAISON
 from govern.demo.record import Record
 from govern.demo.standards import move_welcome_code
-from govern.overview.rules.setup import SetupStep
 from govern.reviews.actions.letters import add_letter
 from govern.reviews.actions.telling import note_letter_sent
 from govern.reviews.queries.reviews import group_lines, lines_of
 from govern.reviews.rules.clock import Ground
 from govern.reviews.rules.letters import LetterDraft, LetterKind
-from govern.services.cluster.actions import note_setup
+from govern.services.cluster.actions import confirm_statutes
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.actions.declaring import declare
@@ -131,7 +130,7 @@ def _declare(record: Record, name: str) -> None:
 
 
 def adopt_bylaws(record: Record) -> None:
-    note_setup(SetupStep.STATUTES)
+    confirm_statutes(record.world.staff())
     for code, bylaw in BYLAWS.items():
         record.profiles[code] = store_version(
             record.world.staff(),

@@ -34,8 +34,9 @@ from govern.standards.actions.answers import answer_clauses
 from govern.standards.models import Standard
 from govern.standards.queries.questions import get_catalogue
 from govern.standards.rules.commitments import Choice
-from govern.voting.bylaws.actions.versions import adopt_ordinary, set_outside_meeting
+from govern.voting.bylaws.actions.versions import adopt_ordinary, copy_version, store_version
 from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.actions.declaring import declare_due
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
@@ -351,7 +352,7 @@ def test_the_motion_on_an_exclusion_does_not_lead_to_an_anonymous_report(cluster
 
 def test_advice_excludes_nobody(cluster):
     staff, rule = _voting(cluster)
-    set_outside_meeting(staff, rule, "advice")
+    store_version(staff, replace(copy_version(rule), terms=Terms(outside_meeting="advice")))
     case = cluster.complain().hear().rule(5).accept().publish().do("office", "propose")
     key = _open(staff, get_vote_detail(case.row.vote_id).vote)
     for name in ("rival", "third"):

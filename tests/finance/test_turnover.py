@@ -91,10 +91,13 @@ def test_an_imported_turnover_is_billed_as_the_scale_shows_it():
     assert "1,183.47" in text_in(secretariat().get("/dues/tariffs"), "scales")
 
 
-@pytest.mark.parametrize("read", [bring_in, previewed])
-def test_a_file_that_leaves_the_thousands_open_is_not_guessed(read):
+def test_a_file_that_leaves_the_thousands_open_is_not_guessed():
+    content = table("760.000", "320.000")
     with pytest.raises(InputError, match="two"):
-        read(table("760.000", "320.000"))
+        previewed(content)
+    plan = bring_in(content)
+    assert reported() == []
+    assert ["two" in fault.why for fault in plan.warned if fault.is_left_out] == [True, True]
 
 
 def test_a_turnover_never_takes_the_place_of_beds():
@@ -126,8 +129,9 @@ def test_millions_come_in_whole_under_any_heading(cell):
 
 @pytest.mark.parametrize(("heading", "cell"), [("Beds", "600.000.000"), ("Beds", "1'000.000"), ("Sales", "1'000.000")])
 def test_the_last_zeros_of_a_figure_are_never_dropped(heading, cell):
-    with pytest.raises(InputError, match=cell):
-        bring_in(table(cell, heading=heading))
+    plan = bring_in(table(cell, heading=heading))
+    assert reported() == []
+    assert [cell in fault.why for fault in plan.warned if fault.is_left_out] == [True]
 
 
 def test_amounts_under_an_unknown_heading_never_take_the_place_of_beds():

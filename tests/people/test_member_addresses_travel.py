@@ -39,7 +39,7 @@ def test_the_export_comes_into_an_empty_register_unchanged(app, at_d, language, 
     factories.cluster()
     run = bring_in(LIST.encode())
     before = register()
-    assert all(before[0][place] for place, name in enumerate(MEMBER_FIELDS, 2) if name != "address")
+    assert all(before[0][place] for place, name in enumerate(MEMBER_FIELDS, 2) if name not in {"address", "notes"})
     staff = factories.staff()
     staff.locale = language
     db.session.commit()

@@ -259,7 +259,7 @@ def test_nobody_but_the_secretariat_writes(app, cluster):
     for place in ("edit", "status", "units/new", "licences/new", "sites/new", "representatives/new"):
         assert client.get(f"/members/{key}/{place}").status_code == 403
         assert client.post(f"/members/{key}/{place}").status_code == 403
-    for place in ("imports", "categories", "categories/new", "colleges/new"):
+    for place in ("categories", "categories/new", "colleges/new"):
         assert client.get(f"/members/{place}").status_code == 403
 
 

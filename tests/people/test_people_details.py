@@ -203,7 +203,7 @@ def test_home_offers_the_invitations_while_the_cluster_is_still_moving_in(lite_a
     answer = lite_app.url_map.bind("").build("overview.answer_past", {"answer": "moving_in"})
     house.secretary.post(answer)
     home = house.secretary.get("/")
-    assert has(home, "checklist")
+    assert leads_to(home, "/move-in/", "setup")
     assert leads_to(home, "/members/invitations", "setup")
 
 

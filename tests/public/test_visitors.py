@@ -28,6 +28,7 @@ OPEN = {
     "accounts.link": "/sign-in/link/",
     "accounts.sign_in": "/sign-in",
     "accounts.link_create": "/sign-in/link",
+    "accounts.forgotten": "/sign-in/forgotten",
     "accounts.link_sent": "/sign-in/link-sent",
     "accounts.second_step": "/sign-in/second-step",
     "accounts.second_step_lost": "/sign-in/second-step/lost",

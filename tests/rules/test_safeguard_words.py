@@ -3,8 +3,8 @@
 import pytest
 
 from govern.meetings.rules.place import without_access
-from govern.meetings.rules.voting import PURPOSES
 from govern.standards.rules.audiences import CategoryNames
+from govern.voting.bylaws.rules.purposes import PURPOSES
 
 
 @pytest.mark.parametrize("word", ["password", "palavra-passe", "contraseña", "şifre", "TOPLANTI ŞİFRESİ:"])

@@ -18,7 +18,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Category, College, Member
 from govern.people.members.rules.status import MemberStatus
 from govern.services.audit.handlers import enter_as_found
-from govern.services.cluster.models import Cluster, Department, SetupSkip
+from govern.services.cluster.models import Cluster, Department
 from govern.services.cluster.queries import in_cluster_language
 from govern.services.cluster.rules.settings import Extra
 
@@ -47,11 +47,10 @@ def cluster(*, has_statutes=True, **given):
         "currency": "EUR",
         "help_email": "help@example.org",
         "extras": " ".join(Extra),
+        "statutes_confirmed_on": date(2020, 1, 1) if has_statutes else None,
     }
     enter_as_found(Fund.__table__)  # the migrations bring one fund, which founding would have entered
     made = add(Cluster(**values | given))
-    if has_statutes:
-        add(SetupSkip(step="statutes", at=clock.now()))
     for code, name, kind in CHART:
         db.session.add(Account(code=code, name=in_cluster_language(name), kind=kind.value, cash=code in CASH))
     bills = {"seller": made.name, "address": "Quay 1", "country": "PT", "exemption": "Dues", "registration": "A-1"}

@@ -6,7 +6,6 @@ from fractions import Fraction
 
 import lxml.html
 import pytest
-from sqlalchemy import delete
 
 from govern.counting.rule import Quorum
 from govern.extensions import db
@@ -16,8 +15,7 @@ from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.planning import plan_meeting
 from govern.meetings.rules.lifecycle import Mode
 from govern.people.bodies.models import Body
-from govern.services.cluster.models import SetupSkip
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.voting.bylaws.actions.versions import (
     carry_version,
     copy_version,
@@ -46,7 +44,7 @@ from tests.support.votes import simple
 def cluster(app):
     with on(1):
         found = found_small_cluster()
-        db.session.execute(delete(SetupSkip))
+        get_cluster().statutes_confirmed_on = None
         read_english()
     with on(2):
         yield found
@@ -240,7 +238,7 @@ def test_nothing_opens_and_nobody_is_called_under_a_rule_that_nobody_has_seen(cl
 def test_a_cluster_that_has_voted_before_is_not_stopped(cluster, secretary):
     answer_statutes(secretary)
     open_until(cluster, draft_vote(cluster, "ordinary-ga"), 16)
-    db.session.execute(delete(SetupSkip))
+    get_cluster().statutes_confirmed_on = None
     db.session.commit()
     assert secretary.get("/votes/new").status_code == 200
     open_until(cluster, draft_vote(cluster, "ordinary-ga"), 16)

@@ -19,6 +19,7 @@ from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.models import Department, SetupSkip
 from govern.services.cluster.queries import get_set_up_day, uses
 from govern.services.cluster.rules.settings import Extra
+from govern.voting.bylaws.queries.statutes import are_statutes_confirmed
 from govern.voting.votes.models import Decision
 
 
@@ -29,6 +30,7 @@ def read_setup(day: date) -> Setup:
         categories_without_college=row.categories_without_college,
         members=row.members,
         members_without_delegate=row.members_without_delegate,
+        has_statutes=are_statutes_confirmed(),
         board_seats=row.board_seats,
         tariffs=row.tariffs,
         senders=row.senders,

@@ -38,6 +38,7 @@ class SetupCounts:
     categories_without_college: int
     members: int
     members_without_delegate: int
+    has_statutes: bool
     board_seats: int
     tariffs: int
     senders: int
@@ -53,12 +54,12 @@ class StepState:
 
 
 def list_open_steps(counts: SetupCounts, noted: frozenset[str]) -> list[StepState]:
-    """Return the steps that are neither done nor skipped. ``noted``: what was skipped, answered or confirmed."""
+    """Return the steps that are neither done nor skipped. ``noted``: what was skipped or answered."""
     is_done = {
         SetupStep.MEMBERS: counts.members > 0,
         SetupStep.CATEGORIES: counts.categories_without_college == 0,
         SetupStep.PEOPLE: SetupStep.PEOPLE in noted or (counts.members > 0 and counts.members_without_delegate == 0),
-        SetupStep.STATUTES: SetupStep.STATUTES in noted,
+        SetupStep.STATUTES: counts.has_statutes,
         SetupStep.BOARD: SetupStep.BOARD in noted or counts.board_seats > 0,
         SetupStep.TARIFF: SetupStep.TARIFF in noted or counts.tariffs > 0,
         # Without dues there is no invoice that needs a bank account.

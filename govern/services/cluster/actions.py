@@ -283,6 +283,13 @@ def record_stage(actor: Actor, draft: StageDraft) -> StageChange:
     return change
 
 
+def confirm_statutes(actor: Actor) -> None:
+    """Note that somebody has compared the voting rules with the statutes."""
+    cluster = queries.get_cluster()
+    cluster.statutes_confirmed_on = queries.today_here()
+    record(actor, "statutes.confirmed", "cluster", cluster.id, after={"on": cluster.statutes_confirmed_on})
+
+
 def skip_step(actor: Actor, step: str) -> None:
     """Say that a step of the set-up list is not needed here; nothing happens the second time."""
     if db.session.get(SetupSkip, step) is None:
@@ -292,7 +299,7 @@ def skip_step(actor: Actor, step: str) -> None:
 
 
 def note_setup(step: str) -> None:
-    """Remember an answer or a finished step of the set-up list. It is not logged."""
+    """Remember an answer or a finished step of the set-up list. Only Home reads it, so it is not logged."""
     db.session.execute(upsert_into(SetupSkip).values(step=step, at=clock.now()).on_conflict_do_nothing())
 
 

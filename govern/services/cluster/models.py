@@ -29,6 +29,7 @@ class Cluster(Model):
     ``country``: "" until one is chosen; see ``country_here``.
     ``competition_statement``: what is read out in meetings of competitors, "" for the usual words.
     ``extras``: those that are switched on, with spaces between. ``logo_sha256``: None without a logo.
+    ``statutes_confirmed_on``: None until somebody has answered or confirmed the page "Your statutes".
     """
 
     __tablename__ = "cluster"
@@ -46,6 +47,7 @@ class Cluster(Model):
     help_email: Mapped[str] = mapped_column(default="")
     competition_statement: Mapped[str] = mapped_column(default="", server_default="")
     extras: Mapped[str] = mapped_column(default="", server_default="")
+    statutes_confirmed_on: Mapped[date | None]
     logo_sha256: Mapped[str | None] = column_property(select(Logo.sha256).scalar_subquery())
 
 

@@ -53,6 +53,7 @@ class ClusterProfile(NamedTuple):
     help_email: str
     competition_statement: str
     extras: str
+    statutes_confirmed_on: date | None
     logo_sha256: str | None
 
 

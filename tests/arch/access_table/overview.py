@@ -57,7 +57,7 @@ TABLE = {
     "overview.shelf": ("may_open_shelf", EVERYBODY),
     "overview.search": ("may_read_register", EVERYBODY),
     "overview.year": ("may_read_totals", {"secretariat", "treasurer", "auditor", "seat", "chair"}),
-    "overview.skip_step": ("may_change_settings", {"secretariat"}, {"step": "holidays"}),
+    "overview.skip_step": ("may_change_settings", {"secretariat"}, {"step": "tariff"}),
     "overview.help": ("public: Anybody may read the help, the privacy notice and the accessibility statement", None),
     "overview.manual": (
         "public: Anybody may read the help, the privacy notice and the accessibility statement",

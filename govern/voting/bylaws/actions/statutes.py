@@ -10,8 +10,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.bodies.actions.bodies import add_body, change_calling
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
-from govern.services.audit.actions import record
-from govern.services.cluster.actions import note_setup
+from govern.services.cluster.actions import confirm_statutes
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.actions.paper_votes import check_latest
 from govern.voting.bylaws.actions.versions import ProfileDraft, adopt_on_paper, adopt_ordinary, copy_version
@@ -21,7 +20,6 @@ from govern.voting.bylaws.queries.profiles import bylaw_of, find_latest_version,
 from govern.voting.bylaws.queries.statutes import (
     ADMISSION,
     BODY_NAMES,
-    STEP,
     StatuteRules,
     get_statute_rules,
     is_unseen_default,
@@ -64,8 +62,7 @@ def save_statutes(actor: Actor, statutes: Statutes, *, since: date | None = None
             since = board_rule.in_force_from
         _revise(actor, board_rule, statutes.board, since)
         _set_notice(actor, board, statutes.board_notice_days)
-    note_setup(STEP)
-    record(actor, "statutes.confirmed", "cluster", 1)
+    confirm_statutes(actor)
 
 
 def _add_body(actor: Actor, kind: BodyKind) -> Body:

@@ -4,14 +4,13 @@ from dataclasses import dataclass
 from datetime import date
 
 from govern.counting.rule import parse_rule
-from govern.extensions import db
 from govern.kernel.errors import StepMissingError
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.people.bodies.models import Body
 from govern.people.bodies.queries import list_bodies
 from govern.people.bodies.rules import BodyKind
-from govern.services.cluster.models import SetupSkip
+from govern.services.cluster.queries import get_cluster
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import bylaw_of, choose_for, list_in_force, noun_of, terms_of
 from govern.voting.bylaws.rules.patterns import NAMED, ORDINARY
@@ -19,8 +18,6 @@ from govern.voting.bylaws.rules.roll import BY_HEADS
 from govern.voting.bylaws.rules.sentences import Bylaw
 from govern.voting.bylaws.rules.statutes import Statutes, for_purpose
 
-STEP = "statutes"
-"""Stored with the steps of setting up, once the page has been answered or confirmed."""
 ADMISSION = "admission"
 """The code of the rule by which members are admitted, whichever body has it. Without one, the board admits."""
 USUAL_NOTICE_DAYS = 7
@@ -96,7 +93,7 @@ def _bylaw_or_default(rule: RuleProfile | None, body: Body | None, kind: BodyKin
 
 
 def are_statutes_confirmed() -> bool:
-    return db.session.get(SetupSkip, STEP) is not None
+    return get_cluster().statutes_confirmed_on is not None
 
 
 def is_unseen_default(rule: RuleProfile | None) -> bool:

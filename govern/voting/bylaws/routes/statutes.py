@@ -15,13 +15,7 @@ from govern.voting.bylaws.forms.statutes import StatutesForm, statutes_form
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.paper_votes import find_voted_rule
 from govern.voting.bylaws.queries.profiles import purpose_of
-from govern.voting.bylaws.queries.statutes import (
-    STEP,
-    StatuteRules,
-    get_statute_rules,
-    is_unseen_default,
-    read_statutes,
-)
+from govern.voting.bylaws.queries.statutes import StatuteRules, get_statute_rules, is_unseen_default, read_statutes
 from govern.voting.bylaws.routes.blueprint import bp
 from govern.voting.bylaws.rules.access import may_write_bylaws
 from govern.voting.bylaws.rules.statutes import Statutes
@@ -48,7 +42,7 @@ def statutes() -> Response:
     if submitted(form, act, _("Your statutes have been saved.")):
         if next_url:
             return redirect(next_url, code=303)
-        return to_next_step(STEP, url_for(".statutes"))
+        return to_next_step("statutes", url_for(".statutes"))
     if not form.is_submitted():
         form.since.data = request.args.get("since", today_here(), type=date.fromisoformat)
     return page(
