@@ -13,7 +13,12 @@ from govern.meetings.actions.calling import call_meeting, cancel_meeting, state_
 from govern.meetings.actions.deleting import delete_meeting, deletion_of_meeting
 from govern.meetings.forms.planning import CallForm, PostedNoticeForm, ReasonForm
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.queries.bylaws import days_to_reconvene, first_meeting_lacks_statutes, second_call_after
+from govern.meetings.queries.bylaws import (
+    days_to_reconvene,
+    first_meeting_lacks_statutes,
+    list_rules,
+    second_call_after,
+)
 from govern.meetings.queries.floor import list_unanswered_nominees
 from govern.meetings.queries.item_lines import ItemLine, list_item_lines
 from govern.meetings.queries.meetings import get_meeting
@@ -58,7 +63,8 @@ def call(meeting: Meeting) -> Response:
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     notice = plan_notice(meeting)
     # Minutes from the start until a second call with a lower quorum, which the notice must announce; 0 for none.
-    wait = second_call_after(meeting)
+    rules = list_rules(meeting)
+    wait = second_call_after(meeting, rules)
     untold = list_untold_cases(today_here()) if meeting.body_kind is BodyKind.ASSEMBLY else ()
     return page(
         "meetings/call.html",
@@ -73,7 +79,7 @@ def call(meeting: Meeting) -> Response:
         has_secret_election=bool(list_secret_elections(meeting, lines)),
         unanswered=list_unanswered_nominees(meeting.id),
         second_call=meeting.starts_at + timedelta(minutes=wait) if wait else None,
-        may_reconvene=days_to_reconvene(meeting) is not None,
+        may_reconvene=days_to_reconvene(meeting, rules) is not None,
         faults=list(_faults(meeting, items, vote_texts, notice)),
     )
 
