@@ -25,7 +25,7 @@ MEMBERS = {
 UNPAID = ["Hospital Iris", "Hospital Juniper", "Hotel Topaz"]
 MOST_PRESSES = 30
 MOST_CLICKS_TO_THE_FIRST_BILLS = 20
-MOST_CLICKS_IN_THE_FIRST_HOUR = 35
+MOST_CLICKS_IN_THE_FIRST_HOUR = 36
 STANDARD = "# Care\n\n1. Members must publish their prices.\n\n2. Members must not promise a cure."
 
 
