@@ -49,11 +49,21 @@ def list_rules(meeting: Meeting, day: date | None = None) -> list[RuleProfile]:
     """Return the rules of the meeting's body that are in force on ``day``, by default that of the meeting."""
     day = day or day_of_meeting(meeting)
     adopted = list_adopted()
-    rules = [rule for rule in filter_in_force(adopted, day) if rule.body_id == meeting.body_id]
-    if day < today_here() and choose_for(ORDINARY, rules) is None:
-        # A meeting that is recorded afterwards may be older than the body's rule in Govern.
-        return [rule for rule in filter_in_force(adopted, today_here()) if rule.body_id == meeting.body_id]
+    rules = _filter_for(meeting, adopted, day)
+    if choose_for(ORDINARY, rules) is not None:
+        return rules
+    # A meeting that is recorded afterwards may be older than the body's rule in Govern. It gets the first rules that
+    # the body had, because today's may have been changed since, even by this very meeting.
+    first_days = {rule.in_force_from for rule in adopted if day < rule.in_force_from <= today_here()}
+    for first_day in sorted(first_days):
+        earliest = _filter_for(meeting, adopted, first_day)
+        if choose_for(ORDINARY, earliest) is not None:
+            return earliest
     return rules
+
+
+def _filter_for(meeting: Meeting, adopted: Sequence[RuleProfile], day: date) -> list[RuleProfile]:
+    return [rule for rule in filter_in_force(adopted, day) if rule.body_id == meeting.body_id]
 
 
 def find_rule_for_title(title: str, rules: Sequence[RuleProfile]) -> RuleProfile | None:
