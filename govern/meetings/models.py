@@ -113,6 +113,10 @@ class Meeting(CorrectableTitle, Model):
     second_call_at: Mapped[datetime | None] = mapped_column(Instant)
     # The whole meeting is a second call, because one on an earlier day had no quorum.
     reconvened: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # Fixed at the call: the notice said so.
+    called_as_second: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # Fixed at the call: the body still had Govern's default rule, or one with a second call on another day.
+    takes_late_second_call: Mapped[bool] = mapped_column(default=False, server_default=false())
     current_item_id: Mapped[int | None]
     # What approved minutes of version 2 say beside the rows (``queries.seal.facts_of``); None in version 1.
     sealed_facts: Mapped[str | None]
@@ -170,6 +174,13 @@ class Meeting(CorrectableTitle, Model):
     @property
     def body_kind(self) -> BodyKind:
         return self.body.kind
+
+    @property
+    def second_call_unannounced(self) -> bool:
+        """Whether it was held on a second call of which Govern's notice said nothing."""
+        if self.second_call_after != 0 or self.called_as_second:
+            return False
+        return self.reconvened or self.second_call_at is not None
 
     @property
     def is_over(self) -> bool:
@@ -609,6 +620,8 @@ class MinutedSeat(Model):
     first_day: Mapped[date]
     last_day: Mapped[date | None]
     appointment_id: Mapped[int | None] = mapped_column(ForeignKey("appointment.id"))
+    # The seat was added for this election, and goes again with its draft.
+    adds_seat: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     seat: Mapped[Seat] = relationship(lazy="joined", viewonly=True)
     user: Mapped[User] = relationship(lazy="joined", viewonly=True)

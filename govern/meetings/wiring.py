@@ -19,6 +19,7 @@ from govern.meetings.actions.replies import warn_of_quorum
 from govern.meetings.holdings import list_holdings
 from govern.meetings.pending import MINUTED_ELECTIONS, NOTICES_HELD_UP, OBJECTIONS_TO_RULE_ON, list_pending_items
 from govern.meetings.queries.conflicts import ITEM_CONFLICTS
+from govern.meetings.queries.draft_notes import list_draft_notes
 from govern.meetings.queries.dues_decisions import list_decisions_on_dues
 from govern.meetings.queries.hidden_items import guarded_tasks
 from govern.meetings.queries.presence import PEOPLE_HERE
@@ -115,6 +116,7 @@ def register(app: Flask) -> None:
     minuted_line.fill(app, find_minuted_line)
     minuted_wrongly.connect(app, correct_line)
     missed_goals_changed.connect(app, update_missed_goals_item)
+    app.add_template_global(list_draft_notes)
     app.add_template_global(list_waiting_votes)
     app.add_template_global(list_decisions_on_dues)
     app.add_template_global(find_named_purpose)

@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 
-import lxml.html
 import pytest
 
 from govern.extensions import db
@@ -16,7 +15,7 @@ from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.votes.models import Decision
 from govern.voting.votes.rules.minuted import Shortfall
 from tests.support.assembly import ORDINARY
-from tests.support.edits import opened, save, seen
+from tests.support.edits import seen
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START
 from tests.support.moving_in import stored
@@ -78,6 +77,29 @@ def test_a_rule_without_a_second_call_keeps_its_quorum(hall):
     assert hall.shown_to_confirmer() == {}
 
 
+def test_circulated_minutes_say_which_decision_lacked_its_quorum_and_cannot_take_effect(hall):
+    hall.call()
+    write_up(hall)
+    hall.tick_second_call()
+    hall.write()
+    hall.write(position=4)
+    ordinary, special = (decided.id for decided in list_decided(hall.key))
+    box = Mailbox()
+    hall.circulate()
+
+    waits = "This decision will not take effect until it is confirmed."
+    fails = "The decision was taken without a quorum. As recorded, it cannot be confirmed and will not take effect."
+    minutes = hall.get("~/minutes", hall.client("hana"))
+    assert text_in(minutes, f"decided-{ordinary}").endswith(waits)
+    assert text_in(minutes, f"decided-{special}").endswith(fails)
+    assert fails in text_in(hall.get("~", hall.client("hana")), "agreed")
+    with hall.at():
+        mails = [mail for mail in box.take() if "Decided:" in mail.shown]
+    assert mails
+    for mail in mails:
+        mail.says(waits, fails)
+
+
 def test_an_item_about_the_statutes_is_written_under_their_rule(hall):
     hall.call()
     write_up(hall)
@@ -102,28 +124,20 @@ def test_a_time_that_is_too_early_is_refused_here_and_as_the_opening(hall):
     assert hall.meeting.second_call_at == HALF_PAST
 
 
-def test_statutes_that_were_entered_after_the_meeting_give_it_their_second_call_and_proxies(hall):
+def test_a_rule_that_is_dated_back_adds_no_second_call_to_a_notice_under_the_bodys_own_rule(hall):
     hall.adopt("ordinary", Terms())
     hall.call()
     write_up(hall)
     page = hall.get("~/minutes/edit")
-    assert not has(page, "second-call-form")
-    assert hall.tick_second_call().status_code == 422
+    assert text_in(page, "second-call-unannounced") == UNANNOUNCED
+    assert not has(page, "no-second-call")
 
-    with hall.at():
-        [way] = lxml.html.fromstring(page.text).xpath("//*[@id='no-second-call']/a/@href")
-        back = save(hall.staff, opened(hall.staff, way), second_call="30 0", proxies="1")
-    assert back.location == f"{hall.page}/minutes/edit"
-    assert hall.give_proxy("jon", "hana").status_code == 303
-    assert hall.tick_second_call().status_code == 303
-    hall.write()
-
-    assert UNANNOUNCED in text_in(hall.get("~/decisions", hall.chair()), "second-call")
-    hall.confirm()
-    assert hall.quorum() == (4, 9, 0)
-    assert [(result.second_call, result.shortfalls) for result in hall.results()] == [(True, [])]
-    hall.circulate()
-    assert UNANNOUNCED in text_in(hall.get("~/minutes"), "main")
+    for terms in (ORDINARY, Terms(second_call=SecondCall(after_days=7))):
+        hall.house.assembly = hall.meeting.body
+        hall.adopt("ordinary", terms)
+        db.session.commit()
+        assert not has(hall.get("~/minutes/edit"), "second-call-form")
+        assert hall.tick_second_call().status_code == 422
 
 
 def test_a_second_call_that_was_not_announced_cannot_be_opened_in_the_room(hall):
@@ -152,6 +166,7 @@ def test_a_meeting_that_is_called_as_the_second_says_so_and_needs_that_quorum(ha
     assert [decision.outcome for decision in stored(Decision)] == ["adopted"]
     hall.circulate()
     assert "The meeting was held on second call." in text_in(hall.get("~/minutes"), "main")
+    assert not hall.meeting.second_call_unannounced
 
 
 def test_a_second_meeting_can_be_ticked_afterwards_until_a_decision_is_confirmed(hall):
@@ -162,7 +177,7 @@ def test_a_second_meeting_can_be_ticked_afterwards_until_a_decision_is_confirmed
     assert has(hall.get("~/minutes/edit"), "second-call-form")
     hall.tick_second_call()
     hall.write()
-    assert has(hall.get("~/decisions", hall.chair()), "second-call")
+    assert UNANNOUNCED in text_in(hall.get("~/decisions", hall.chair()), "second-call")
     hall.confirm()
 
     assert [(result.second_call, result.shortfalls) for result in hall.results()] == [(True, [])]

@@ -18,7 +18,12 @@ from govern.meetings.actions.reconvening import check_reconvened, set_reconvened
 from govern.meetings.actions.revisions import note_revision
 from govern.meetings.models import Meeting
 from govern.meetings.queries.attendance import list_attendance, list_invited, list_lines
-from govern.meetings.queries.bylaws import first_meeting_lacks_statutes, second_call_after
+from govern.meetings.queries.bylaws import (
+    first_meeting_lacks_statutes,
+    leaves_second_call_open,
+    list_rules,
+    second_call_after,
+)
 from govern.meetings.queries.meetings import day_of_meeting, list_items
 from govern.meetings.queries.notice import Notice, agenda_given_at, days_asked, list_waits, plan_notice
 from govern.meetings.queries.participants import Addressee, list_without_delegate
@@ -94,7 +99,7 @@ def call_meeting(
     meeting.short_notice = short_notice.strip() if notice.given < notice.asked else ""
     _store_posted_notice(actor, meeting, posted)
     _begin_notice_of_day(meeting, notice)
-    meeting.second_call_after = second_call_after(meeting)
+    _store_second_call(meeting)
     meeting.statement = competition_statement()
     # A person with two accounts gets one line.
     people = {(person.name, person.organisation): person for person in notice.participants}
@@ -182,6 +187,13 @@ def _store_posted_notice(actor: Actor, meeting: Meeting, posted: PostedNotice | 
 
 def _describe_posted_notice(meeting: Meeting) -> dict[str, object]:
     return {"on": meeting.posted_on, "how": meeting.posted_how, "with_votes": meeting.posted_with_votes}
+
+
+def _store_second_call(meeting: Meeting) -> None:
+    rules = list_rules(meeting)
+    meeting.called_as_second = meeting.reconvened
+    meeting.takes_late_second_call = leaves_second_call_open(meeting, rules)
+    meeting.second_call_after = second_call_after(meeting, rules)
 
 
 def move_meeting(  # noqa: PLR0913 - what can move

@@ -202,6 +202,7 @@ def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: De
             recused=found.recused,
             advisory=found.advisory,
             second_call=found.second_call,
+            second_call_unannounced=found.second_call_unannounced,
         )
     columns: dict[str, object] = {
         "replaces_number": draft.replaces_number,

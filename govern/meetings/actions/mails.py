@@ -14,6 +14,7 @@ from govern.meetings.models import Correction, ItemDecision, Meeting
 from govern.meetings.queries.approval import revision_mark
 from govern.meetings.queries.attendance import list_minutes_recipients
 from govern.meetings.queries.decided import list_decided
+from govern.meetings.queries.draft_notes import list_draft_notes
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.next_agenda import meeting_day_text
 from govern.meetings.queries.participants import list_invited_readers, list_participants
@@ -66,6 +67,7 @@ def send_circulated(
     ``approved`` are earlier minutes that were sealed just now, of which this email tells too.
     """
     tasks = tasks_by_reader(meeting)
+    draft_notes = list_draft_notes(meeting)
     keys = {}
     for reader in recipients.accepted:
         key = f"minutes-circulated:{meeting.id}:{reader.user_id}"
@@ -77,7 +79,7 @@ def send_circulated(
                 subject=_describe_minutes(meeting),
                 text=[
                     *_describe_circulated(meeting, approved),
-                    *_list_decisions(lines),
+                    *_list_decisions(lines, draft_notes),
                     list_own_tasks(tasks[reader.user_id]),
                 ],
                 button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", reader.role)),
@@ -188,7 +190,7 @@ def _name_approved(meeting: Meeting) -> str:
     return str(_("Approved minutes of %(day)s: %(title)s", day=meeting_day_text(meeting), title=meeting.shown_title))
 
 
-def _list_decisions(lines: Sequence[ItemLine]) -> tuple[Listing, str]:
+def _list_decisions(lines: Sequence[ItemLine], draft_notes: Mapping[int, Sequence[str]]) -> tuple[Listing, str]:
     """Return the meeting's first decisions as a list for a mail, and the words "and 2 more" if it has others."""
     outcomes = {
         "adopted": _("adopted"),
@@ -219,12 +221,8 @@ def _list_decisions(lines: Sequence[ItemLine]) -> tuple[Listing, str]:
         for decided in line.decided:
             if decided.decision is None:
                 result = outcomes.get(decided.result.register_outcome, _("elected"))
-                items.append(
-                    Item(
-                        f"{decided.title}: {result}",
-                        note=_("This decision will not take effect until it is confirmed."),
-                    )
-                )
+                note = " ".join(map(str, draft_notes[decided.id]))
+                items.append(Item(f"{decided.title}: {result}", note=note))
     others = len(items[MOST_DECISIONS:])
     more = ngettext("and %(num)s more", "and %(num)s more", others) if others else ""
     return Listing(items[:MOST_DECISIONS], _("Decided:")), more

@@ -20,6 +20,7 @@ from govern.meetings.queries.document import (
     list_touched_entries,
     pair_versions,
 )
+from govern.meetings.queries.draft_notes import list_draft_notes
 from govern.meetings.queries.hidden_items import list_guarded_item_ids
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.minutes import list_corrections
@@ -178,9 +179,10 @@ def _quote_version(version: DocumentVersion) -> list[Item]:
 
 
 def _list_unconfirmed(meeting: Meeting, guarded: Collection[int]) -> list[Item]:
+    draft_notes = list_draft_notes(meeting)
     items = []
     for draft in list_decided(meeting.id, IS_DRAFT, ItemDecision.item_id.not_in(guarded)):
-        note = _("This decision will not take effect until it is confirmed.")
+        note = " ".join(map(str, draft_notes[draft.id]))
         if draft.replaces_number:
             note = _(
                 "Decision %(number)s will only change if this correction is confirmed.", number=draft.replaces_number

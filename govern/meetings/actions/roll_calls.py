@@ -13,7 +13,7 @@ from govern.meetings.actions.revisions import note_revision
 from govern.meetings.models import Meeting, RollCall
 from govern.meetings.queries.attendance import vote_of
 from govern.meetings.queries.bylaws import second_call_after
-from govern.meetings.queries.decided import IS_DRAFT, list_decided
+from govern.meetings.queries.decided import has_confirmed_decision
 from govern.meetings.queries.presence import get_electorate, list_here
 from govern.meetings.queries.roll_calls import find_opening, is_written_up, list_proxies_at, list_roll_calls
 from govern.meetings.queries.votes import find_open_vote, list_meeting_votes
@@ -87,7 +87,7 @@ def _opened_on_second_call(meeting: Meeting) -> bool:
 
 def check_second_call_unfixed(meeting: Meeting, new_time: datetime | None) -> None:
     """Refuse to change whether or when the second call opened, once a decision or a vote in the room rests on that."""
-    if any(not decided.annulled_at for decided in list_decided(meeting.id, ~IS_DRAFT)):
+    if has_confirmed_decision(meeting.id):
         raise RuleBrokenError(
             _(
                 "Decisions made at this meeting have already been confirmed. Undo them before you change whether "

@@ -78,7 +78,7 @@ def second_call_after(meeting: Meeting, rules: Sequence[RuleProfile] | None = No
     if meeting.second_call_after:
         return meeting.second_call_after
     # One that it did not announce can only be stated afterwards, under statutes that were entered late.
-    if meeting.second_call_after == 0 and not meeting.is_over:
+    if meeting.second_call_after == 0 and not (meeting.is_over and meeting.takes_late_second_call):
         return 0
     if rules is None:
         rules = list_rules(meeting)
@@ -88,9 +88,24 @@ def second_call_after(meeting: Meeting, rules: Sequence[RuleProfile] | None = No
 
 def days_to_reconvene(meeting: Meeting, rules: Sequence[RuleProfile] | None = None) -> int | None:
     """Return how many days after a meeting without a quorum another can be its second call; None if none can."""
+    if is_bound_by_notice(meeting):
+        return None
     ordinary = choose_for(ORDINARY, list_rules(meeting) if rules is None else rules)
     call = terms_of(ordinary).second_call if ordinary else None
     return call.after_days if call and not call.after_minutes else None
+
+
+def is_bound_by_notice(meeting: Meeting) -> bool:
+    """Return whether it was called under the body's own rule, so that no rule entered later gives it a second call."""
+    if meeting.second_call_after is None or meeting.called_as_second:
+        return False
+    return not meeting.takes_late_second_call
+
+
+def leaves_second_call_open(meeting: Meeting, rules: Sequence[RuleProfile]) -> bool:
+    """Return whether a meeting that is called under these rules can be said afterwards to have been a second call."""
+    ordinary = choose_for(ORDINARY, rules)
+    return ordinary is None or ordinary.is_default or days_to_reconvene(meeting, rules) is not None
 
 
 def has_second_call(meeting: Meeting, rules: Sequence[RuleProfile]) -> bool:

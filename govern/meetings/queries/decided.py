@@ -34,6 +34,10 @@ def list_decided(meeting_id: int, *conditions: ColumnElement[bool]) -> Sequence[
     return db.session.scalars(statement).all()
 
 
+def has_confirmed_decision(meeting_id: int) -> bool:
+    return any(not decided.annulled_at for decided in list_decided(meeting_id, ~IS_DRAFT))
+
+
 def mark_of(decided: ItemDecision, profile_id: int, result: StatedResult, *, confidential: bool) -> str:
     """Return a hash of what the confirming person reads."""
     words = [decided.title, decided.text, decided.mover]

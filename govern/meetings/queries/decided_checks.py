@@ -189,6 +189,7 @@ class DecisionChecker:
             binds_members=binds_members,
             advisory=not terms.binding,
             second_call=correction.earlier.result.second_call if correction else on_second_call,
+            second_call_unannounced=on_second_call and self.meeting.second_call_unannounced,
         )
         confidential = decided.item.confidential or any(each.confidential for each in item_votes)
         return CheckedDecision(decided, profile, rule, roll, conflicts, result, confidential, correction, turnout)

@@ -122,7 +122,7 @@ def facts_of(minutes: Minutes) -> dict[str, Any]:
         facts["kept_its_day"] = True
     if meeting.reconvened:
         facts["reconvened"] = True
-    if meeting.second_call_at and meeting.second_call_after == 0:
+    if meeting.second_call_unannounced:
         facts["second_call_unannounced"] = True
     facts |= facts_of_notice(meeting)
     if closed := [line.item.position for line in minutes.lines if line.confidential]:

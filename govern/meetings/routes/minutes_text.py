@@ -7,6 +7,7 @@ from typing import Any
 
 from govern.kernel import clock
 from govern.meetings.models import Correction, Meeting
+from govern.meetings.queries.draft_notes import list_draft_notes
 from govern.meetings.queries.item_lines import ItemLine, VoteLine
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.minutes import Minutes
@@ -55,6 +56,7 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
         "first_sentence": first_sentence,
         "minutes": found,
         "ballots": ballots,
+        "draft_notes": list_draft_notes(meeting) if any(line.has_draft_decision for line in found.lines) else {},
         "groups": labels.by_presence(meeting, found.attendance, represented, unlisted, handovers),
         "handovers": handovers,
         "moves": labels.moves(found, _late_after(meeting, facts)),

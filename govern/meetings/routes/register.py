@@ -11,7 +11,8 @@ from govern.meetings.forms.attendance import SecondCallForm
 from govern.meetings.forms.times import clock_time
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.attendance import get_with_movements, list_alternates, list_with_movements, vote_now
-from govern.meetings.queries.bylaws import days_to_reconvene, second_call_after
+from govern.meetings.queries.bylaws import days_to_reconvene, is_bound_by_notice, second_call_after
+from govern.meetings.queries.decided import has_confirmed_decision
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.member_rows import make_member_rows
 from govern.meetings.queries.minutes import has_attendance_correction
@@ -112,7 +113,9 @@ def describe_register(meeting: Meeting) -> dict[str, Any]:
         lacks_quorum = not all(quorum.holds for quorum in count.quorums)
         if wait or meeting.reconvened or (lacks_quorum and days_to_reconvene(meeting) is not None):
             shown["second_call_form"] = _make_second_call_form(meeting, wait)
-        elif is_assembly and lacks_quorum:
+        elif is_assembly and is_bound_by_notice(meeting):
+            shown["lacks_second_call"] = lacks_quorum
+        elif is_assembly and (lacks_quorum or not count.most_proxies) and not has_confirmed_decision(meeting.id):
             shown["statutes_since"] = day_of_meeting(meeting)
     return shown | {
         "new_holders": new_holders,

@@ -69,6 +69,7 @@ class StatedResult:
     """The day of each correction of the figures, and the headline until then."""
     advisory: bool = False
     second_call: bool = False
+    second_call_unannounced: bool = False
 
     @property
     def is_adopted(self) -> bool:
@@ -99,6 +100,8 @@ class StatedResult:
             remarks.append(str(ONLY_ADVICE))
         if self.second_call:
             remarks.append(str(_("The decision was taken at the second call.")))
+        if self.second_call_unannounced:
+            remarks.append(str(_("The notice of this meeting did not announce a second call.")))
         if self.weighted:
             remarks.append(str(_("The figures are weighted votes.")))
         if self.secret:
@@ -112,7 +115,7 @@ class StatedResult:
     def to_text(self) -> str:
         values = asdict(self)
         # Results that were stored without these keys keep their text, which minutes seal.
-        for key in ("advisory", "second_call"):
+        for key in ("advisory", "second_call", "second_call_unannounced"):
             if not values[key]:
                 del values[key]
         return canonical_text({"stated": values})
