@@ -18,6 +18,7 @@ from govern.budgets.queries.limits import check_opening, check_subjects
 from govern.budgets.queries.motions import list_drafts_without_vote
 from govern.budgets.queries.objections import list_replacements
 from govern.budgets.queries.plans import list_planned
+from govern.budgets.queries.reviewers import say_unreviewed_grants
 from govern.budgets.routes.blueprint import bp
 from govern.budgets.routes.spending import PROOF_HOLDER, list_warnings
 from govern.budgets.routes.wording import NOTATION, describe_limits, find_objection_editor
@@ -44,6 +45,7 @@ from govern.voting.votes.signals import (
     notations,
     objection_editor,
     settled,
+    unreviewed_grants,
     waiting_drafts,
 )
 from govern.web.navigation import NavEntry
@@ -76,6 +78,7 @@ def register(app: Flask) -> None:
     before_settling.connect(app, check_subjects)
     before_notice.connect(app, find_income_faults)
     before_opening.connect(app, check_opening)
+    unreviewed_grants.connect(app, say_unreviewed_grants)
     advised.connect(app, keep_year)
     settled.connect(app, enter_lines)
     draft_kinds.fill(app, {"budget": BUDGET_DRAFT})

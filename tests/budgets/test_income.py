@@ -23,6 +23,7 @@ from govern.voting.votes.actions.preparing import announce_vote, prepare_vote
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.queries.wording import tell_changes
+from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import budgets, factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, form_of, line, lowering, sent_back
@@ -87,7 +88,7 @@ def test_a_grant_as_a_row_as_shares_or_as_both_gives_one_gap(house, client, seed
         rows = ["Item|Amount|tourism", "Income", f"Dues|{dues}", f"State aid|{grant}", "Costs"]
         rows += [f"Work {cost}x|{cost}|{share}" for cost, share in zip(costs, placed, strict=True)]
         page = pasted(client, " / ".join([*rows, f"Total costs|{sum(costs)}"]))
-        said = answer(page, "tourism", "State aid") if grant and any(placed) else {}
+        said = answer(page, "tourism", "State aid") if grant else {}
         sent = sent_back(client, page, profile=house.code, propose="1", **said, **lowering(page))
         assert sent.status_code == 303
         assert gap_of(client.get("/votes/1")) == sum(costs) - dues - sum(shares), (grant, placed)
@@ -185,7 +186,10 @@ def test_shares_are_not_saved_until_the_row_of_their_grant_is_named(house, clien
 
 
 def test_an_amendment_neither_loses_a_row_of_income_nor_adds_a_payer_unnoticed(house, client):
-    sent_back(client, client.get(DRAFT), title="Fairs", own="1070", income="960", profile=house.code, propose="1")
+    # As it was stored before the draft asked about departments without a share.
+    text = "Yes.\n\n- Source of income, Income: EUR 960.00"
+    fairs = SubjectDraft("budget_line", "L1", "Fairs", 1070_00)
+    prepare_vote(house.actor, save_draft(house.actor, 2027, None, text=text, mover="", subjects=[fairs]), house.rule)
     announce_vote(house.actor, get_forum(1).vote)
     with pytest.raises(InputError, match="cannot be read"):
         propose_amendment(house.actor, get_forum(1), clause_key="/p2", new_text="- Source of income: 9k", reason="More")

@@ -12,7 +12,7 @@ from govern.budgets.rules.sheet_files import MOST_ROWS
 from govern.extensions import db
 from govern.kernel.actor import Role
 from tests.support import budgets, factories
-from tests.support.budgets import form_of, line, sent_back
+from tests.support.budgets import form_of, line, no_other_grants, sent_back
 from tests.support.pages import figures_in, has, text_in
 
 pytestmark = pytest.mark.ci
@@ -35,7 +35,7 @@ def pasted(client, sheet):
 
 
 def saved(client, page):
-    assert sent_back(client, page).status_code == 303
+    assert sent_back(client, page, **no_other_grants(page)).status_code == 303
     return [each.own_minor // 100 for each in lines_of(find_draft(2027).id)]
 
 

@@ -13,7 +13,7 @@ from govern.voting.votes.queries.wording import readable, tell_changes
 from govern.voting.votes.routes.wording import motion_text
 from tests.support import budgets
 from tests.support import votes as story
-from tests.support.budgets import form_of, sent_back
+from tests.support.budgets import form_of, no_other_grants, sent_back
 from tests.support.pages import text_in
 
 pytestmark = pytest.mark.ci
@@ -41,7 +41,7 @@ def pasted(client, sheet=SHEET):
 
 def saved(client, page):
     """The euros of each line, and the negative rows of the motion."""
-    assert sent_back(client, page).status_code == 303
+    assert sent_back(client, page, **no_other_grants(page)).status_code == 303
     draft = find_draft(2027)
     return [line.own_minor // 100 for line in lines_of(draft.id)], split_lowered(draft.text, "EUR")[1]
 

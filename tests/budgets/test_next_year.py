@@ -16,7 +16,7 @@ from govern.voting.votes.models import Vote
 from govern.voting.votes.routes.wording import motion_text
 from tests.support import budgets, factories
 from tests.support import votes as story
-from tests.support.budgets import adopt, form_of, line, lowering, sent_back
+from tests.support.budgets import adopt, form_of, line, lowering, no_other_grants, sent_back
 from tests.support.edits import seen
 from tests.support.mailbox import Mailbox
 from tests.support.online import work
@@ -99,8 +99,7 @@ def test_voters_see_which_of_last_years_lines_are_gone(client):
 def test_shares_on_top_are_asked_about_again_with_the_reason_when_the_income_changes(client):
     sheet = "Item|Amount / Income| / Sponsors|{} / Costs| / Line L1|400 / Line L2|600"
     page = pasted(client, sheet.format(100))
-    [none] = form_of(page).xpath(".//@value[starts-with(., 'none-')]")
-    assert sent_back(client, page, **{"grant-tourism": none}).status_code == 303
+    assert sent_back(client, page, **no_other_grants(page)).status_code == 303
     assert "Answer this question again" in text_in(pasted(client, sheet.format(400)), "sums")
     assert sent_back(client, pasted(client, sheet.format(100))).status_code == 303
 

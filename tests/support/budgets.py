@@ -60,3 +60,9 @@ def sent_back(client, page, **more):
 def lowering(page):
     """The tick that confirms lower shares, if the page asks for it."""
     return {"lower_shares": form_of(page).xpath("string(.//input[@name='lower_shares']/@value)")}
+
+
+def no_other_grants(page):
+    """The answer "None" to each question about a grant that the page leaves open."""
+    unanswered = form_of(page).xpath(".//select[starts-with(@name, 'grant-')][not(option[@selected])]")
+    return {question.name: question.xpath("string(option[last()]/@value)") for question in unanswered}

@@ -10,12 +10,15 @@ from govern.budgets.forms.drafts import DraftForm
 from govern.budgets.forms.grid import Grid, Row, column_of, payers_of, read_grid, read_typed_grid
 from govern.budgets.forms.income import IncomeTable, read_income_table
 from govern.budgets.forms.shares import SharesQuestion, ask_about_shares, read_replaced
+from govern.budgets.queries.income import find_adopted_income
 from govern.budgets.queries.limits import list_limits
 from govern.budgets.queries.motions import find_begun, find_draft_after, find_editable, year_of
 from govern.budgets.queries.objections import list_objections
 from govern.budgets.queries.plans import BudgetLine, overlaid, read_years
+from govern.budgets.rules.income import Income
 from govern.budgets.rules.limits import AgreedLimit, Costed, list_kinds
 from govern.budgets.rules.lowered import Lowered, split_lowered
+from govern.budgets.rules.reviewers import list_general_funders, without_reviewers
 from govern.kernel.errors import NotFoundError
 from govern.reviews.queries.reviews import ReviewLine
 from govern.services.attachments.queries import LARGEST_KEY
@@ -61,7 +64,7 @@ class Drafting:
 
     @property
     def saved(self) -> list[SubjectDraft]:
-        return [subject for subject in self.subjects if subject.kind == figures.BUDGET_LINE]
+        return [without_reviewers(subject) for subject in self.subjects if subject.kind == figures.BUDGET_LINE]
 
     @property
     def lowered(self) -> list[Lowered]:
@@ -94,6 +97,12 @@ class Drafting:
         sharing = {payer_id for line in grid.lines for payer_id in line.shares}
         payers = [payer for payer in self.payers if column_of(payer.id) in self.columns]
         return read_income_table(form.entered, payers, sharing, current_user.cluster.currency)
+
+    def general_funders(self, income: Income | None, grid: Grid) -> list[Department]:
+        """Return the departments that will review every line. A change without income leaves the adopted one."""
+        if income is None and self.plan:
+            income = find_adopted_income(self.year)
+        return list_general_funders(income, self.payers, grid.lines)
 
     def shares_question(self, form: DraftForm, grid: Grid) -> SharesQuestion:
         replaced = read_replaced(text_value(form.replaced), self.payers)

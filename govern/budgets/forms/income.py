@@ -15,6 +15,7 @@ from govern.budgets.rules.columns import OWN, mentions, speaks_of
 from govern.budgets.rules.income import Income, Source
 from govern.budgets.rules.lowered import Deduction, Lowered, deductions_of, join_parts
 from govern.budgets.rules.marks import Question
+from govern.budgets.rules.reviewers import names_any_ministry
 from govern.budgets.rules.sheets import SheetLine
 from govern.kernel.canonical import digest
 from govern.services.cluster.models import Department
@@ -48,9 +49,9 @@ class Entered:
 
 @dataclass(frozen=True, slots=True)
 class IncomeTable:
-    """What was understood of the rows, and the questions about the payers that have shares or a grant.
+    """What was understood of the rows, and the questions about the payers that have shares or may have a grant.
 
-    ``lowered`` and ``retyped`` are as in the grid of lines.
+    ``lowered`` and ``retyped`` are as in the grid of lines. ``unanswered``: the questions that must be answered first.
     """
 
     rows: Sequence[IncomeRow]
@@ -59,6 +60,7 @@ class IncomeTable:
     faults: Sequence[str]
     lowered: Sequence[Lowered] = ()
     retyped: Sequence[str] = ()
+    unanswered: Sequence[Question] = ()
 
 
 def typed_income(form: Any) -> Entered:
@@ -114,15 +116,22 @@ def read_income_table(
     if not sources:
         return IncomeTable(rows, None, (), faults)
     income = Income(tuple(sources))
-    questions = []
+    ministries = [payer for payer in payers if payer.takes_new_reviews]
+    questions = {}
     for payer in payers:
-        question, names = _ask_about_grant(payer, sources, entered.answers)
+        called_so = _list_called_grant_of(payer, sources, is_only_ministry=ministries == [payer])
+        question, names = _ask_about_grant(payer, sources, called_so, entered.answers, has_shares=payer.id in sharing)
         if names:
             income = replace(income, sources=tuple(_with_payer(income.sources, names, payer.code)))
         elif question.answer:
             income = replace(income, on_top=income.on_top | {payer.code})
-        if question.answer or (payer.id in sharing and income.may_hold_grants):
-            questions.append(question)
+        if question.answer or (income.may_hold_grants and (payer.id in sharing or payer in ministries)):
+            questions[payer.id] = question
+    unanswered = []
+    for payer_id, question in questions.items():
+        # A department without shares may still have a part in another's row, but nobody has to deny that.
+        if not question.answer and (payer_id in sharing or income.unclaimed):
+            unanswered.append(question)
     amounts = {source.name: source.minor for source in sources}
     lowered = []
     retyped = []
@@ -130,7 +139,7 @@ def read_income_table(
         kept, lost = follow_cell(row.lowered, marks.INCOME, row.name, amounts.get(row.name, 0))
         lowered += kept
         retyped += lost
-    return IncomeTable(rows, income, questions, faults, lowered, retyped)
+    return IncomeTable(rows, income, list(questions.values()), faults, lowered, retyped, unanswered)
 
 
 def _read_sources(rows: Sequence[IncomeRow], currency: str) -> tuple[list[Source], list[str]]:
@@ -149,17 +158,19 @@ def _read_sources(rows: Sequence[IncomeRow], currency: str) -> tuple[list[Source
 
 
 def _ask_about_grant(
-    payer: Department, sources: Sequence[Source], answers: Mapping[str, str]
+    payer: Department, sources: Sequence[Source], called_so: list[str], answers: Mapping[str, str], *, has_shares: bool
 ) -> tuple[Question, Sequence[str]]:
-    """Return the question about a payer, and the names of the rows in its answer. Rows that say so are proposed."""
-    called_so = [source.name for source in sources if _is_called_grant_of(source.name, payer)]
+    """Return the question about a payer, and the names of the rows in its answer. Those ``called_so`` are proposed."""
     choices = {_value_of([source.name]): [source.name] for source in sources}
     proposed = ""
     if called_so:
         proposed = _value_of(called_so)
         choices[proposed] = called_so
     options = {value: " + ".join(names) or _("Expected income") for value, names in choices.items()}
-    options[_value_of_none(sources)] = _("None: this funder's contributions are additional income")
+    if has_shares:
+        options[_value_of_none(sources)] = _("None: this funder's contributions are additional income")
+    else:
+        options[_value_of_none(sources)] = _("None: it gives no grant")
     answer = answers.get(GRANT + payer.code, "")
     text = _("Which income row includes the grant from %(name)s?", name=payer.name)
     if answer not in options:
@@ -167,6 +178,13 @@ def _ask_about_grant(
             text += " " + _("The income has changed. Answer this question again.")
         answer = proposed
     return Question(GRANT + payer.code, text, options, answer), choices.get(answer, [])
+
+
+def _list_called_grant_of(payer: Department, sources: Sequence[Source], *, is_only_ministry: bool) -> list[str]:
+    names = [source.name for source in sources if _is_called_grant_of(source.name, payer)]
+    if is_only_ministry and not names:
+        return [source.name for source in sources if names_any_ministry(source.name)]
+    return names
 
 
 def _is_called_grant_of(name: str, payer: Department) -> bool:

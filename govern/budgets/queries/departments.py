@@ -25,7 +25,7 @@ def list_decided_years(day: date) -> list[tuple[int, int]]:
         .join(Budget, Budget.motion_id == Subject.motion_id)
         .join(Vote, Vote.motion_id == Subject.motion_id)
         .join(Decision, Decision.vote_id == Vote.id)
-        .where(Subject.kind == BUDGET_LINE, holds_for_its_year(day))
+        .where(Subject.kind == BUDGET_LINE, SubjectShare.minor > 0, holds_for_its_year(day))
     )
     found = set()
     for decided_in, budget_year, payer_id in db.session.execute(statement.distinct()):

@@ -182,7 +182,7 @@ _SHARED_YEARS = (
     .join(Budget, Budget.motion_id == Subject.motion_id)
     .join(Vote, Vote.motion_id == Subject.motion_id)
     .join(Decision, Decision.vote_id == Vote.id)
-    .where(Subject.kind == BUDGET_LINE, Decision.outcome == "adopted", ~Decision.advisory)
+    .where(Subject.kind == BUDGET_LINE, SubjectShare.minor > 0, Decision.outcome == "adopted", ~Decision.advisory)
     .where(or_(Vote.annulled_at.is_(None), ~Vote.recorded))
     .distinct()
 )

@@ -80,6 +80,7 @@ def select_unchecked_years() -> Select[int]:
     adopted = adopted.join(Decision, Decision.vote_id == Vote.id).where(took_effect()).correlate(None)
     with_income = adopted.where(Vote.text.contains(STATES_INCOME) | Vote.text.contains(STATES_SOURCE))
     with_shares = adopted.join(Subject, Subject.motion_id == Budget.motion_id).join(SubjectShare)
+    with_shares = with_shares.where(SubjectShare.minor > 0)
     unchecked = adopted.where(Budget.income_checked.is_not(True))
     return unchecked.where(Budget.year.in_(with_income), Budget.year.in_(with_shares)).distinct()
 

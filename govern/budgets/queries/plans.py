@@ -199,7 +199,8 @@ def read_versions(
         if is_stayed:
             stayed.add(decision)
         shares = decided.setdefault((year, subject, decision), {})
-        if department is not None:
+        # A share of 0 only asks for a review.
+        if minor:
             shares[department] = minor
     decisions = {decision.id for _year, _subject, decision in decided}
     if reviewed:
@@ -271,7 +272,7 @@ def list_suspended_shares(department_id: int, day: date) -> Sequence[str]:
 @build_once
 def _select_suspended_shares(department_id: int, day: date) -> Select[str]:
     shared = select(Subject.motion_id).join(SubjectShare).where(SubjectShare.department_id == department_id)
-    return _select_suspended(day).where(Vote.motion_id.in_(shared))
+    return _select_suspended(day).where(Vote.motion_id.in_(shared.where(SubjectShare.minor > 0)))
 
 
 def _select_suspended(day: date) -> Select[str]:
@@ -367,7 +368,7 @@ def paid_of(lines: Sequence[Costed], payers: Sequence[Department]) -> list[tuple
     """Return the payers that share any of the lines, each with what it pays of all of them."""
     paid = []
     for payer in payers:
-        shares = [line.shares[payer.id] for line in lines if payer.id in line.shares]
+        shares = [line.shares[payer.id] for line in lines if line.shares.get(payer.id)]
         if shares:
             paid.append((payer, sum(shares)))
     return paid

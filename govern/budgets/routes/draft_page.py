@@ -16,6 +16,7 @@ from govern.budgets.forms.marking import offer_marks
 from govern.budgets.queries.income import cover_lines
 from govern.budgets.queries.limits import breaches_with
 from govern.budgets.queries.plans import paid_of
+from govern.budgets.queries.reviewers import say_unknown_ministries
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.rules.limits import total
 from govern.budgets.rules.revisions import list_ended_shares, list_inherited, match_lines, match_titles
@@ -112,6 +113,8 @@ def draft_page(
         marking=offer_marks(reading, drafting) if reading and reading.rows else None,
         shortened=list_shortened(reading.lines) if reading else [],
         table=table,
+        general_funders=drafting.general_funders(table.income, grid),
+        unknown_ministries=say_unknown_ministries(table.income, drafting.payers),
         describe_cell=describe_cell,
         retyped=[*grid.retyped, *table.retyped],
         cover=cover_lines(grid.lines, table.income, drafting.payers),

@@ -21,6 +21,7 @@ from govern.budgets.routes.draft_sheet import preview_sheet, read_again, resume_
 from govern.budgets.rules.access import may_manage_budgets
 from govern.budgets.rules.income import Income, Source, split_income, write_income
 from govern.budgets.rules.lowered import split_lowered, write_lowered
+from govern.budgets.rules.reviewers import with_reviewers
 from govern.database import start_writing
 from govern.kernel import messages
 from govern.kernel.errors import InputError
@@ -194,6 +195,8 @@ def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
         raise InputError(_("These lines are the same as in the adopted budget. Change at least one of them."))
     drafting.shares_question(form, grid).check()
     drop_sheet(actor(), draft_address(drafting.year))
+    reviewer_ids = [funder.id for funder in drafting.general_funders(income, grid)]
+    lines = [with_reviewers(line, reviewer_ids) for line in lines]
     other_subjects = [subject for subject in drafting.subjects if subject.kind != figures.BUDGET_LINE]
     codes = {line.code for line in lines}
     lowered = [*drafting.income_table(form, grid).lowered, *(each for each in grid.lowered if each.line in codes)]
@@ -211,7 +214,7 @@ def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
 
 
 def _check_income(drafting: Drafting, form: DraftForm, grid: Grid) -> Income | None:
-    """Return the income to save. Refuse it while a payer's money may be counted twice."""
+    """Return the income to save. Refuse it while a grant may count twice, or its department go unasked."""
     table = drafting.income_table(form, grid)
     if table.faults:
         raise InputError(list(table.faults))
@@ -219,7 +222,7 @@ def _check_income(drafting: Drafting, form: DraftForm, grid: Grid) -> Income | N
     if income is None:
         return None
     stored = find_stored_income(drafting)
-    if unanswered := [question.text for question in table.questions if not question.answer]:
+    if unanswered := [question.text for question in table.unanswered]:
         # An answer changes the text, which would cancel the notice of a vote whose figures nobody has touched.
         is_untouched = income == stored and drafting.changes(grid.lines) == drafting.saved
         if not is_untouched or find_prepared_vote(drafting.motion) is None:

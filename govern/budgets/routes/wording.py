@@ -26,6 +26,7 @@ from govern.budgets.rules.income import BEGINNINGS, Cover, Income, read_income, 
 from govern.budgets.rules.largest import compare_lines, find_unpaired, list_changes, list_largest
 from govern.budgets.rules.limits import AgreedLimit, Costed, list_kinds, measure, name_of_kind, total
 from govern.budgets.rules.lowered import TAKEN_OFF, Lowered, deductions_of, read_lowered, split_lowered
+from govern.budgets.rules.reviewers import with_reviewers, without_reviewers
 from govern.budgets.rules.revisions import match_lines
 from govern.kernel.errors import InputError
 from govern.overview.rules.costs import percent
@@ -93,7 +94,7 @@ def _in_words(line: SubjectDraft) -> str:
     paid = [(_("Cluster's contribution"), line.own_minor)]
     paid += [(payer.name, minor) for payer, minor in paid_of([line], _payers())]
     details = []
-    if line.shares:
+    if any(line.shares.values()):
         details = [f"{name} {money(minor, currency)}" for name, minor in paid if minor]
     if kind := str(name_of_kind(line.cost)):
         details.append(kind)
@@ -163,13 +164,13 @@ def _row_in_words(row: str) -> str:
     if income is None:
         return row
     if income.on_top:
-        on_top = _("These funders' shares are in addition to this income: %(names)s", names=_names(income.on_top))
+        on_top = _("This income includes no money from: %(names)s", names=_names(income.on_top))
         return f"- {on_top}"
     [source] = income.sources
     name = ", ".join(filter(None, [_("Expected income"), source.name]))
     text = f"- {name}: {formats.current().money(source.minor, currency)}"
     if source.payers:
-        included = _("includes the shares funded by %(names)s", names=_names(source.payers))
+        included = _("includes money from %(names)s", names=_names(source.payers))
         text += f" ({included})"
     return text
 
@@ -352,7 +353,7 @@ def draw(text: str, motion_id: int | None, level: int, tags: Mapping[str, Mark] 
     limits = []
     cut = []
     if is_undecided:
-        if len(whole) > 1 and any(line.shares for line in whole):
+        if len(whole) > 1 and any(any(line.shares.values()) for line in whole):
             limits = list_limits(year, _payers())
         cut = _find_cut_below_use(year, lines, plan)
     words, lowered = split_lowered(words, get_cluster().currency)
@@ -426,9 +427,11 @@ class LineForm(PassageForm):
     shares: SharesQuestion
     payers: Mapping[int, Department]
     currency: str
+    reviewer_ids: Collection[int]
+    """The departments that review the line without a share. No amendment takes that from them."""
 
     def written(self) -> str:
-        lines = self.grid.check()
+        lines = [with_reviewers(line, self.reviewer_ids) for line in self.grid.check()]
         self.shares.check()
         return figures.write("", lines, self.currency, _codes())
 
@@ -462,6 +465,8 @@ def _amendment_form(passage: str) -> PassageForm | None:
     if line is None:
         return _income_form(passage)
     form = LineForm()
+    form.reviewer_ids = [payer_id for payer_id, minor in line.shares.items() if not minor]
+    line = without_reviewers(line)
     form.currency = get_cluster().currency
     payers = payers_of(_payers(), [line])
     kinds = list_kinds(list_limits(today_here().year + 1, _payers()))

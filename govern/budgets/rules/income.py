@@ -68,6 +68,11 @@ class Income:
     def may_hold_grants(self) -> bool:
         return any(source.minor and not source.is_dues for source in self.sources)
 
+    @property
+    def unclaimed(self) -> list[Source]:
+        """Return the sources that may be a grant, and are tied to no payer."""
+        return [source for source in self.sources if source.minor and not source.is_dues and not source.payers]
+
     def leaves_open(self, payer: str) -> bool:
         """Return whether a source may be this payer's grant, and nobody has said."""
         is_said = payer in self.on_top or any(payer in source.payers for source in self.sources)

@@ -27,10 +27,11 @@ from govern.reviews.queries.reviews import (
 from govern.reviews.rules.clock import ReviewState, end_of
 from govern.reviews.rules.record import EXTENDED, STARTED
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_cluster, list_departments, today_here
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.jobs.actions.periodic import do_each
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision
+from govern.voting.votes.queries.subjects import list_reviewing_departments
 from govern.voting.votes.rules.subjects import SubjectDraft
 
 ADOPTED = "adopted"
@@ -47,7 +48,7 @@ def start_reviews(
     """
     if decision.outcome != ADOPTED or profile.review_days <= 0:
         return []
-    reviewing = {department.id: department for department in list_departments(ended=True)}
+    reviewing = {department.id: department for department in list_reviewing_departments(subjects)}
     reviews = []
     for subject in subjects:
         for department_id, minor in sorted(subject.shares.items()):

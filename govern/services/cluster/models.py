@@ -88,6 +88,10 @@ class Department(Model):
     silence_agrees: Mapped[bool] = mapped_column(default=True, server_default=true())
     """Otherwise what it reviews waits for its answer. A review copies this when it is created."""
 
+    @property
+    def takes_new_reviews(self) -> bool:
+        return self.reviews and self.ended_on is None
+
 
 class SetupSkip(Model):
     """A step of the set-up list that this cluster does not need, has finished for good, or has answered."""

@@ -135,6 +135,8 @@ notations: KeyedSlot[str, Notation] = KeyedSlot()
 """How passages that a feature stores in its own way are shown and edited, by the feature's name."""
 unreachable_departments: Slot[Callable[[int], Sequence[str]]] = Slot()
 """Names the departments that would review a motion (by key), and that no email can ask."""
+unreviewed_grants: Signal[[Motion, Sequence[SubjectDraft]], Sequence[str]] = Signal()
+"""Asks what to do about each grant that a motion relies on, and whose department would not review it."""
 objection_editor: Slot[Callable[[int, str], str | None]] = Slot()
 """Where a contested subject is drafted again, given the key of its vote and its code; None for the general form."""
 exporting: Signal[[VoteDetail], Exported] = Signal()

@@ -6,9 +6,9 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, func, select
 
-from govern.database import Folded
 from govern.extensions import db
 from govern.services.cluster.models import Department
+from govern.services.cluster.queries import list_departments
 from govern.voting.votes.models import Decision, Subject, SubjectShare, Vote
 from govern.voting.votes.rules.subjects import SubjectDraft
 
@@ -56,14 +56,15 @@ def list_reviewers(kind: str) -> Sequence[int]:
     return db.session.scalars(statement.where(Subject.kind == kind).distinct()).all()
 
 
-def list_reviewing_departments(motion_id: int, review_days: int) -> Sequence[str]:
-    """Return the names of the departments whose reviews start if the motion is adopted under a rule with these days."""
-    if not review_days:
+def list_reviewing_departments(subjects: Sequence[SubjectDraft]) -> list[Department]:
+    """Return by name the departments that review a motion with these subjects, wherever it is adopted.
+
+    Its rule must also give them days for that.
+    """
+    named = {department_id for subject in subjects for department_id in subject.shares}
+    if not named:
         return []
-    sharing = select(SubjectShare.department_id).join(Subject).where(Subject.motion_id == motion_id)
-    # Some departments only fund, and do not review.
-    statement = select(Department.name).where(Department.id.in_(sharing), Department.reviews)
-    return db.session.scalars(statement.order_by(Folded(Department.name))).all()
+    return [department for department in list_departments(ended=True) if department.id in named]
 
 
 @dataclass(frozen=True, slots=True)

@@ -227,13 +227,15 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         for line in voting
     ]
     bylaw = replace(bylaw_of(planned.profile), rule=planned.rule, terms=planned.terms)
-    reviewing: Sequence[str] = []
+    concerned = []
     if planned.subjects and planned.terms.binding:
-        reviewing = list_reviewing_departments(planned.motion.id, planned.profile.review_days)
+        concerned = [department.name for department in list_reviewing_departments(planned.subjects)]
+    reviewing = concerned if planned.profile.review_days else []
     # No department reviews this motion, so the sentences leave out the days for that.
     if not reviewing:
         bylaw = replace(bylaw, review_days=0)
     unreviewed = _remark_on_no_review(planned, reviewing)
+    unasked_payers = _remark_on_unasked_payers(planned, concerned)
     # Both are None for a motion. An election explains its own method, and adds a part to the page.
     kind = signals.vote_kinds.find(vote.vote.kind)
     kind_pages = signals.kind_pages.find(vote.vote.kind)
@@ -255,6 +257,7 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         "quorum": [labels.quorum_words(each, vote.body_kind) for each in count_motion(planned.rule, electors).quorum],
         "reviewing": reviewing,
         "how_to_add_review": "" if reviewing or unreviewed else _say_how_to_add_review(planned),
+        "has_unasked_payers": bool(unasked_payers),
         "has_budget_lines": any(subject.kind == BUDGET_LINE for subject in planned.subjects),
         "vote_labels": labels,
         "unreached": list_unreached(vote.vote.body_id),
@@ -264,6 +267,7 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         "remarks": [
             *remark_on_footing(planned, vote),
             *unreviewed,
+            *unasked_payers,
             *_remark_on_unreachable(planned, reviewing),
             *_remark_on_no_effect(planned),
             *_remark_on_arrears(planned),
@@ -404,6 +408,20 @@ def _remark_on_no_review(planned: Opening, reviewing: Sequence[str]) -> list[Rem
     if reviewing or not is_standard or not planned.terms.binding or not uses(Extra.MINISTRIES):
         return []
     return [Remark(_("No department will review this"), _say_how_to_add_review(planned))]
+
+
+def _remark_on_unasked_payers(planned: Opening, concerned: Sequence[str]) -> list[Remark]:
+    """Warn of a budget that a department pays for, or may, and would not review."""
+    if not planned.terms.binding or not any(subject.kind == BUDGET_LINE for subject in planned.subjects):
+        return []
+    remarks = []
+    if concerned and not planned.profile.review_days:
+        title = _("Pays for this budget but will not review it: %(names)s", names=", ".join(concerned))
+        remarks.append(Remark(title, _say_how_to_add_review(planned)))
+    for ways_out in signals.unreviewed_grants.send(planned.motion, planned.subjects):
+        title = _("A department may be paying for this budget without reviewing it")
+        remarks += [Remark(title, way_out) for way_out in ways_out]
+    return remarks
 
 
 def _remark_on_unreachable(planned: Opening, reviewing: Sequence[str]) -> list[Remark]:

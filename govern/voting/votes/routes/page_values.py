@@ -19,7 +19,7 @@ from govern.voting.votes.queries.notes import find_withdrawal
 from govern.voting.votes.queries.reach import reach_of_vote
 from govern.voting.votes.queries.recusals import get_recusals
 from govern.voting.votes.queries.since_notice import compare_with_notice
-from govern.voting.votes.queries.subjects import list_reviewing_departments
+from govern.voting.votes.queries.subjects import list_reviewing_departments, subjects_of
 from govern.voting.votes.queries.votes import VoteDetail, bylaw_of_vote, find_annulment, get_vote_detail, terms_of_vote
 from govern.voting.votes.routes import labels
 from govern.voting.votes.routes.next_ballot import find_next_ballot
@@ -87,7 +87,7 @@ def vote_page_values(vote: VoteDetail) -> dict[str, Any]:
     """Return the template values of every page of a vote: its state, its rule in words, what the reader may do."""
     bylaw = as_shown(bylaw_of_vote(vote))
     # The rule gives days for a review, but they run only for a department that the motion names.
-    if not list_reviewing_departments(vote.motion.id, bylaw.review_days):
+    if bylaw.review_days and not list_reviewing_departments(subjects_of(vote.motion.id)):
         bylaw = replace(bylaw, review_days=0)
     # None for a motion. Other kinds, such as elections, are prepared on a page of their own.
     kind_pages = signals.kind_pages.find(vote.vote.kind)

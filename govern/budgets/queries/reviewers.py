@@ -1,0 +1,54 @@
+"""Grants in a budget's income whose department would not review it."""
+
+from collections.abc import Sequence
+
+from govern.budgets.queries.income import find_adopted_income
+from govern.budgets.queries.motions import year_of
+from govern.budgets.queries.plans import list_planned, overlaid
+from govern.budgets.rules.income import Income, split_income
+from govern.budgets.rules.reviewers import list_general_funders, list_rows_of_unknown_ministries, list_without_share
+from govern.kernel.messages import gettext as _
+from govern.services.cluster.models import Department
+from govern.services.cluster.queries import get_cluster, list_payers, today_here
+from govern.voting.votes.models import Motion
+from govern.voting.votes.rules.figures import BUDGET_LINE
+from govern.voting.votes.rules.subjects import SubjectDraft
+
+
+def say_unknown_ministries(income: Income | None, payers: Sequence[Department]) -> list[str]:
+    return [
+        _(
+            "“%(row)s” seems to come from a government department. To have it review the budget, add it under "
+            "Settings > Government liaisons, then save the draft again.",
+            row=name,
+        )
+        for name in list_rows_of_unknown_ministries(income, payers)
+    ]
+
+
+def say_unreviewed_grants(motion: Motion, subjects: Sequence[SubjectDraft]) -> list[str]:
+    """Say what to do about each such grant: one that an amendment named, or whose department was added later."""
+    lines = [subject for subject in subjects if subject.kind == BUDGET_LINE]
+    if not lines:
+        return []
+    year = year_of(motion)
+    income = split_income(motion.text, get_cluster().currency).income or find_adopted_income(year)
+    if income is None or not income.may_hold_grants:
+        return []
+    payers = list_payers(ended=True)
+    year_lines = overlaid(list_planned(year, today_here()), lines)
+    granting = list_general_funders(income, payers, year_lines)
+    unasked = []
+    for payer in list_without_share(payers, year_lines):
+        may_pay = payer in granting or (income.unclaimed and income.leaves_open(payer.code))
+        if may_pay and not any(payer.id in line.shares for line in lines):
+            unasked.append(payer.name)
+    sentences = say_unknown_ministries(income, payers)
+    if unasked:
+        sentences.append(
+            _(
+                "The income may include a grant from %(names)s. Edit the draft, check which row includes it, and save.",
+                names=unasked,
+            )
+        )
+    return sentences
