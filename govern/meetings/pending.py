@@ -4,13 +4,13 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import Row, Select, String, and_, bindparam, cast, exists, func, or_, select
+from sqlalchemy import ColumnElement, Row, Select, String, and_, bindparam, cast, exists, false, func, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.database import at_this_instant
 from govern.database.statements import build_once, fetch_rows
 from govern.extensions import db
-from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.actor import VOTING_ROLES, Actor, Capacity, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
@@ -26,6 +26,7 @@ from govern.meetings.models import (
     Proposal,
 )
 from govern.meetings.queries.access import is_attended_by, is_of_own_body
+from govern.meetings.queries.approval import is_still_in_body
 from govern.meetings.queries.confirmers import list_approval_confirmers
 from govern.meetings.queries.conflicts import AWAITS_RULING, may_rule_on_conflict
 from govern.meetings.queries.lists import is_called
@@ -35,6 +36,7 @@ from govern.meetings.rules.access import CORRECTING_ROLES, may_manage_meetings, 
 from govern.meetings.rules.lifecycle import SOON_DAYS, Duty, MeetingState, MinutesState
 from govern.pending import PendingItem, PendingKind, RareItems, Timing
 from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
 from govern.services.notifications.models import NoticeParty
 from govern.services.notifications.queries import list_tellings
 from govern.voting.votes.models import Decision, Vote
@@ -73,6 +75,7 @@ MINUTES_TO_SIGN = PendingKind(
     icon="stamp",
     action=_("Sign the minutes"),
     headline_for_many=lambda num: ngettext("%(num)s set of minutes to sign", "%(num)s sets of minutes to sign", num),
+    personal=True,
 )
 PROPOSAL = PendingKind(
     name="proposal",
@@ -112,7 +115,7 @@ def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
             elif meeting.corrections_until >= today:
                 yield _minutes_to_read(meeting)
     if actor.capacity in {Capacity.STAFF, Capacity.SEAT, Capacity.MEMBER}:
-        yield from _minutes_to_sign(actor)
+        yield from _minutes_to_sign(actor, today)
     if may_release_items(actor):
         yield from _items_on_hold()
 
@@ -234,10 +237,11 @@ def _minutes_to_read(meeting: Row[*tuple[Any, ...]]) -> PendingItem:
     )
 
 
-def _minutes_to_sign(actor: Actor) -> Iterator[PendingItem]:
+def _minutes_to_sign(actor: Actor, today: date) -> Iterator[PendingItem]:
     """Yield a to-do item for the approved minutes that wait for the actor, as their chair or their writer."""
-    statement = _select_unsigned(actor.capacity)
-    for meeting in fetch_rows(statement, user_id=actor.user_id, seat_id=actor.seat_id, member_id=actor.member_id):
+    # Everybody in the same role shares the statement.
+    role = Actor(0, "", actor.capacity, roles=actor.roles, body_id=actor.body_id)
+    for meeting in fetch_rows(_select_unsigned(role, today), user_id=actor.user_id):
         yield PendingItem(
             MINUTES_TO_SIGN,
             headline=_("Sign the minutes: %(title)s", title=meeting.title),
@@ -247,21 +251,26 @@ def _minutes_to_sign(actor: Actor) -> Iterator[PendingItem]:
 
 
 @build_once
-def _select_unsigned(capacity: Capacity) -> Select[*tuple[Any, ...]]:
-    """Select the approved minutes that the person has still to sign, as chair in this capacity or as writer."""
+def _select_unsigned(actor: Actor, today: date) -> Select[*tuple[Any, ...]]:
+    """Select the approved minutes that the person has still to sign: as writer, chair, or that chair's successor."""
     approved = _select_meetings().where(Meeting.minutes_state == MinutesState.APPROVED)
     waits_for_writer = and_(Meeting.writer_id == bindparam("user_id"), Meeting.writer_signed_at.is_(None))
-    if capacity is Capacity.STAFF:
+    if actor.is_staff:
         return approved.where(waits_for_writer)
-    if capacity is Capacity.SEAT:
-        in_this_capacity = Attendance.seat_id == bindparam("seat_id")
-    else:
-        in_this_capacity = Attendance.member_id == bindparam("member_id")
-    attended = exists().where(
-        Attendance.meeting_id == Meeting.id, Attendance.user_id == bindparam("user_id"), in_this_capacity
-    )
-    waits_for_chair = and_(Meeting.signed_at.is_(None), attended.where(Attendance.duty == Duty.CHAIR))
-    return approved.where(or_(waits_for_chair, and_(waits_for_writer, attended)))
+    presided = exists().where(Attendance.meeting_id == Meeting.id, Attendance.duty == Duty.CHAIR)
+    presided = presided.correlate_except(Attendance)
+    signs_as_chair: list[ColumnElement[bool]] = []
+    if actor.has(*VOTING_ROLES):
+        signs_as_chair.append(presided.where(Attendance.user_id == bindparam("user_id")))
+    if actor.has(Role.CHAIR):
+        chair_has_left = presided.where(Attendance.user_id.is_not(None), ~is_still_in_body(today))
+        # A new chair does not inherit what earlier ones left unsigned over the years.
+        is_recent = Meeting.approved_at > at_this_instant(-MINUTES_ASKED_FOR)
+        board = aliased(Body)
+        chairs_board = exists().where(board.id == actor.body_id, board.kind == BodyKind.BOARD)
+        signs_as_chair.append(and_(chair_has_left, is_recent, or_(Meeting.body_id == actor.body_id, chairs_board)))
+    waits_for_chair = and_(Meeting.signed_at.is_(None), or_(false(), *signs_as_chair))
+    return approved.where(is_of_own_body(actor), or_(waits_for_chair, waits_for_writer))
 
 
 def _proposals() -> Iterator[PendingItem]:

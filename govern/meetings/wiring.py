@@ -7,7 +7,7 @@ from govern.meetings.actions.agreed import correct_line, forget_mistake
 from govern.meetings.actions.calendar import INVITED, NOT_AWAITED, invitation, not_awaited
 from govern.meetings.actions.calling import keep_hours
 from govern.meetings.actions.conflicts import lift_with_recusal
-from govern.meetings.actions.decided import ask_again
+from govern.meetings.actions.decided import ask_again, follow_roles
 from govern.meetings.actions.elected import follow_merge, unseat_elected
 from govern.meetings.actions.handovers import follow_handover
 from govern.meetings.actions.invited import ask_whether_coming, follow_appointments, follow_name, follow_register
@@ -103,6 +103,7 @@ def register(app: Flask) -> None:
     roll_changed.connect(app, follow_register)
     roles_changed.connect(app, follow_handover)
     roles_changed.connect(app, give_lines_to_account)
+    roles_changed.connect(app, follow_roles)
     past_corrected.connect(app, follow_corrected_term)
     followed.connect(app, follow_matter)
     withdrawn.connect(app, note_withdrawal)

@@ -17,7 +17,9 @@ from govern.meetings.models import AgendaItem, Correction, Meeting
 from govern.meetings.queries.approval import (
     count_unanswered,
     find_writer,
+    find_writer_to_ask,
     get_signing,
+    list_chairs_to_ask,
     list_undeclared_items,
     revision_mark,
 )
@@ -43,8 +45,6 @@ from govern.meetings.rules.approval import (
 )
 from govern.meetings.rules.lifecycle import Duty, MinutesState
 from govern.meetings.rules.seal import EXTRACT_DOCUMENT, MINUTES_DOCUMENT
-from govern.people.accounts.queries.people import get_user
-from govern.people.accounts.queries.questions import has_accepted_nothing
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.documents.actions.fixing import fix_documents
@@ -184,14 +184,15 @@ def _sign_or_ask(actor: Actor, meeting: Meeting) -> list[int]:
     case = get_signing(meeting.id)
     if may_sign_minutes(actor, case):
         sign(actor, meeting)
-    elif case.signatory is not None:
-        mails.send_request_to_sign(meeting, get_user(case.signatory))
-        asked_ids.append(case.signatory)
+    else:
+        for chair in list_chairs_to_ask(case):
+            mails.send_request_to_sign(meeting, chair, as_successor=case.signatory is None)
+            asked_ids.append(chair.id)
     if may_sign_as_writer(actor, case):
         sign_as_writer(actor, meeting)
-    elif case.writer_id is not None and case.writer_id != case.signatory and not has_accepted_nothing(case.writer_id):
-        mails.send_request_to_sign(meeting, get_user(case.writer_id), as_writer=True)
-        asked_ids.append(case.writer_id)
+    elif (writer := find_writer_to_ask(meeting)) and writer.id not in asked_ids:
+        mails.send_request_to_sign(meeting, writer, as_writer=True)
+        asked_ids.append(writer.id)
     return asked_ids
 
 

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 
 from sqlalchemy import select
 
+from govern.database.deferred import before_commit
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -187,6 +188,11 @@ def ask_again(_arguments: object = None) -> None:
     with_drafts = select(AgendaItem.meeting_id).join(ItemDecision).where(IS_DRAFT)
     for meeting in db.session.scalars(select(Meeting).where(Meeting.id.in_(with_drafts))).all():
         ask_to_confirm(meeting)
+
+
+def follow_roles(_user_id: int) -> None:
+    """Ask anew when somebody has left office or accepted one, and do not wait for the daily job."""
+    before_commit(ask_again)
 
 
 def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: DecidedDraft) -> dict[str, object]:

@@ -306,13 +306,20 @@ def send_request_to_confirm_minutes(meeting: Meeting, decided_in: Meeting, reade
         )
 
 
-def send_request_to_sign(meeting: Meeting, reader: User, *, as_writer: bool = False) -> None:
-    """Ask whoever presided, or wrote them, to sign the approved minutes."""
-    if as_writer:
-        request = _("The minutes that you wrote have been approved. They now need your signature.")
-    else:
-        request = _("The minutes of the meeting that you chaired have been approved. They now need your signature.")
+def send_request_to_sign(
+    meeting: Meeting, reader: User, *, as_writer: bool = False, as_successor: bool = False
+) -> None:
+    """Ask whoever presided, their successor, or whoever wrote them to sign the approved minutes."""
     with translated_for(reader):
+        if as_writer:
+            request = _("The minutes that you wrote have been approved. They now need your signature.")
+        elif as_successor:
+            request = _(
+                "These minutes have been approved. The person who chaired the meeting cannot sign them in Govern, "
+                "so they need your signature as the current chair."
+            )
+        else:
+            request = _("The minutes of the meeting that you chaired have been approved. They now need your signature.")
         queue_mail(
             key=f"minutes-to-sign:{meeting.id}:{reader.id}",
             to=reader.email,

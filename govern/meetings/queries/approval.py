@@ -2,22 +2,30 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import date
 from typing import NamedTuple
 
-from sqlalchemy import func, or_, select
+from sqlalchemy import ColumnElement, exists, func, or_, select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Role
+from govern.kernel.actor import VOTING_ROLES, Role
 from govern.kernel.canonical import digest
 from govern.meetings.models import Attendance, Correction, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.votes import list_meeting_votes
+from govern.meetings.rules.access import may_read_minutes
 from govern.meetings.rules.approval import TIME_TO_SIGN, find_chair
 from govern.meetings.rules.lifecycle import Duty, MinutesState, Outcome
+from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.acting import list_acting_as
-from govern.people.accounts.queries.people import get_user
+from govern.people.accounts.queries.people import get_user, list_chairs
+from govern.people.accounts.queries.signed_in import capacity_of, find_actor
+from govern.people.accounts.queries.validity import valid_on
+from govern.people.bodies.models import Body, Seat
+from govern.people.bodies.queries import find_board
+from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
@@ -74,25 +82,59 @@ def get_signing(meeting_id: int) -> SigningCase:
 
 
 def find_signatory(lines: Sequence[Attendance]) -> int | None:
-    """Return the account of whoever presided, or None if that is unknown or the person has no role any more."""
+    """Return the account of whoever presided, or None if that is unknown or the person has left the body."""
     chair = find_chair(lines)
     if chair is None or not chair.user_id:
         return None
-    if not list_acting_as(chair.user_id, today_here()):
+    statement = select(Attendance.user_id).join(Meeting, Meeting.id == Attendance.meeting_id).join(Meeting.body)
+    return db.session.scalar(statement.where(Attendance.id == chair.id, is_still_in_body(today_here())))
+
+
+def is_still_in_body(day: date) -> ColumnElement[bool]:
+    """Condition on a line of the list, with its Meeting and Body: the person can act in that body on ``day``."""
+    has_seat = exists().where(Seat.id == Appointment.seat_id, Seat.body_id == Meeting.body_id).correlate_except(Seat)
+    can_act = exists().where(
+        Appointment.user_id == Attendance.user_id,
+        Appointment.role.in_(VOTING_ROLES),
+        User.id == Appointment.user_id,
+        User.active,
+        valid_on(day),
+        or_(Body.kind == BodyKind.ASSEMBLY, has_seat),
+    )
+    return can_act.correlate_except(Appointment, User)
+
+
+def list_chairs_to_ask(case: SigningCase) -> Sequence[User]:
+    """Return who is asked to sign as chair: whoever presided or, if they have left the body, today's chair."""
+    meeting = case.meeting
+    if case.signatory is not None:
+        return [get_user(case.signatory)]
+    presided = find_chair(list_attendance(meeting.id))
+    # Somebody without an account signs on paper.
+    if presided is None or presided.user_id is None:
+        return []
+    body = find_board() if meeting.body_kind is BodyKind.ASSEMBLY else meeting.body
+    return list_chairs(body.id) if body else []
+
+
+def find_writer_to_ask(meeting: Meeting) -> User | None:
+    """Return whoever wrote the minutes, if they still have a role in which they may read them."""
+    if meeting.writer_id is None:
         return None
-    return chair.user_id
+    for appointment in list_acting_as(meeting.writer_id, today_here(), list(Role)):
+        role = find_actor(meeting.writer_id, capacity_of(appointment))
+        if role is not None and may_read_minutes(role, meeting):
+            return appointment.user
+    return None
 
 
 def awaits_signers(meeting: Meeting) -> bool:
     """Return whether the seal still waits for a chair or a writer who can sign in Govern."""
     if meeting.approved_at is None or clock.now() >= meeting.approved_at + TIME_TO_SIGN:
         return False
-    signers = []
-    if meeting.signed_at is None:
-        signers.append(get_signing(meeting.id).signatory)
-    if meeting.writer_signed_at is None:
-        signers.append(meeting.writer_id)
-    return any(list_acting_as(user_id, today_here(), list(Role)) for user_id in signers if user_id is not None)
+    if meeting.signed_at is None and list_chairs_to_ask(get_signing(meeting.id)):
+        return True
+    return meeting.writer_signed_at is None and find_writer_to_ask(meeting) is not None
 
 
 def list_awaiting_signers() -> list[int]:

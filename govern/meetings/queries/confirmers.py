@@ -1,6 +1,7 @@
 """Who confirms the decisions that are written under the items of a meeting, and minutes approved as corrected."""
 
 from collections.abc import Collection, Sequence
+from datetime import date
 from typing import NamedTuple
 
 from sqlalchemy import exists, or_, select
@@ -48,16 +49,23 @@ def list_waiting_decisions(meeting: Meeting) -> list[WaitingDecision]:
     if not drafts:
         return []
     checker = DecisionChecker(meeting, written)
-    people = _list_people(meeting, checker.came)
+    rows = _list_roles(meeting, checker.came)
+    people = [person for person, _since in rows]
+    new_ids = {person.user.id for person, since in rows if person.role.has(Role.CHAIR) and since >= checker.day}
     waiting = []
     for draft in drafts:
         checked = checker.read(draft)
-        waiting.append(WaitingDecision(checked, _choose(checker, checked, people), checker.find_obstacle(checked)))
+        confirmers = _choose(checker, checked, people, new_ids)
+        waiting.append(WaitingDecision(checked, confirmers, checker.find_obstacle(checked)))
     return waiting
 
 
 def _list_people(meeting: Meeting, came: Sequence[Attendance]) -> list[Confirmer]:
-    """Return the chairs and those who came, once for each role that they hold today."""
+    return [person for person, _since in _list_roles(meeting, came)]
+
+
+def _list_roles(meeting: Meeting, came: Sequence[Attendance]) -> list[tuple[Confirmer, date]]:
+    """Return the chairs and those who came, once for each role that they hold today and with its first day."""
     attended = Appointment.user_id.in_([line.user_id for line in came if line.user_id])
     statement = (
         select(User, Appointment, Seat.body_id)
@@ -70,40 +78,55 @@ def _list_people(meeting: Meeting, came: Sequence[Attendance]) -> list[Confirmer
     for user, post, body_id in db.session.execute(statement):
         role = Actor(user.id, user.name, post.kind, capacity_of(post), roles=frozenset({post.role}), body_id=body_id)
         if may_check_decisions(role, meeting):
-            people.append(Confirmer(user, role))
+            people.append((Confirmer(user, role), post.valid_from))
     return people
 
 
-def _choose(checker: DecisionChecker, checked: CheckedDecision, people: Sequence[Confirmer]) -> list[Confirmer]:
-    """Return whoever chaired, or else the body's chairs; if they wrote it or have a conflict, the voters who came."""
-    meeting = checker.meeting
+def _choose(
+    checker: DecisionChecker, checked: CheckedDecision, people: Sequence[Confirmer], new_ids: Collection[int]
+) -> list[Confirmer]:
+    """Return whoever chaired or the body's chairs, or else the voters who came, or else a new chair (``new_ids``).
+
+    Nobody is returned who wrote the decision, has a conflict of interest in it, or is elected by it.
+    """
+    came_ids = {line.user_id for line in checker.came}
     people = _drop_elected(checker, checked, people)
-    chairs = _pick_chairs(meeting, checker.came, people)
     # The roll does not show the conflict of somebody who has neither a vote nor a member.
     with_conflict = {conflict.user_id for conflict in checker.item_conflicts.get(checked.decided.item_id, ())}
-    chairs = [chair for chair in chairs if chair.user.id not in with_conflict]
-    if impartial := _keep_impartial(chairs, checked):
-        return impartial
+    chairs = []
+    new_chairs = []
+    for chair in _pick_chairs(checker.meeting, checker.came, people):
+        if chair.user.id in with_conflict:
+            continue
+        if chair.user.id in came_ids:
+            chairs.append(chair)
+        elif chair.user.id in new_ids:
+            new_chairs.append(chair)
+        elif not checked.decided.is_election:
+            # A chair who stayed away does not vouch for an election.
+            chairs.append(chair)
 
+    for candidates in (chairs, _pick_voters(checker, checked, people), new_chairs):
+        if impartial := _keep_impartial(candidates, checked):
+            return impartial
+    return []
+
+
+def _pick_voters(checker: DecisionChecker, checked: CheckedDecision, people: Sequence[Confirmer]) -> list[Confirmer]:
     with_vote = {voter_key(line) for line in checked.roll if line.entitled and not line.recused}
     # The roll does not show a substitute's conflict of interest either.
     holders = [line for line in checker.came if not find_replaced(line)]
-    voters = {line.user_id for line in holders if vote_of(meeting.body_kind, line) in with_vote}
-    return _keep_impartial([person for person in people if person.user.id in voters], checked)
+    voters = {line.user_id for line in holders if vote_of(checker.meeting.body_kind, line) in with_vote}
+    return [person for person in people if person.user.id in voters]
 
 
 def _drop_elected(checker: DecisionChecker, checked: CheckedDecision, people: Sequence[Confirmer]) -> list[Confirmer]:
-    """Leave out whoever the decision elects. Only those who came vouch for an election, or for what elected them."""
-    came = {line.user_id for line in checker.came}
-    if checked.decided.is_election:
-        # A draft that only asks about a reworded paragraph has no seats of its own.
-        asked_about = [checked.decided, checked.correction.earlier] if checked.correction else [checked.decided]
-        elected = [row.user for decided in asked_about for row in checker.elected[decided.id]]
-        # The name counts too, because a newcomer may since have got a second account.
-        attended = [person for person in people if person.user.id in came]
-        return [person for person in attended if not any(same_name(person.user.name, user.name) for user in elected)]
-    absent = {row.user_id for rows in checker.elected.values() for row in rows if row.appointment_id} - came
-    return [person for person in people if person.user.id not in absent]
+    """Leave out whoever the decision elects, or elected before it was corrected."""
+    # A draft that only asks about a reworded paragraph has no seats of its own.
+    asked_about = [checked.decided, checked.correction.earlier] if checked.correction else [checked.decided]
+    elected = [row.user for decided in asked_about if decided.is_election for row in checker.elected[decided.id]]
+    # The name counts too, because a newcomer may since have got a second account.
+    return [person for person in people if not any(same_name(person.user.name, user.name) for user in elected)]
 
 
 def _keep_impartial(people: Sequence[Confirmer], checked: CheckedDecision) -> list[Confirmer]:

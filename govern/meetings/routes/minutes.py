@@ -28,7 +28,7 @@ from govern.meetings.routes.hints import describe_opening_doubts, hints_of
 from govern.meetings.routes.minutes_text import describe_minutes
 from govern.meetings.routes.papers import may_upload
 from govern.meetings.rules.access import may_ask_correction, may_manage_meetings, may_oversee_meeting, may_read_minutes
-from govern.meetings.rules.approval import find_chair, may_sign_as_writer, may_sign_minutes
+from govern.meetings.rules.approval import may_sign_as_writer, may_sign_minutes
 from govern.meetings.rules.corrections import last_day_for_corrections
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.seal import MINUTES_DOCUMENT
@@ -68,6 +68,7 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         correction_form.offer([(THE_DOCUMENT, _("The document")), *with_facts])
     addendum_form.offer(readable)
     checks_tasks = takes_corrections and meeting.revision and may_manage_meetings(actor())
+    case = SigningCase(meeting, find_signatory(found.attendance) if document["signing"] else None)
     return page(
         "meetings/minutes.html",
         form=form,
@@ -78,9 +79,9 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         adding=addendum_form,
         may_manage=may_manage_meetings(actor()),
         may_approve=may_oversee_meeting(actor(), meeting),
-        may_sign=document["signing"] and _may_sign(found),
-        chair_cannot_sign=document["signing"] and find_signatory(found.attendance) is None,
-        is_writer=may_sign_as_writer(actor(), SigningCase(meeting, signatory=None)),
+        may_sign=document["signing"] and may_sign_minutes(actor(), case),
+        chair_cannot_sign=case.signatory is None,
+        is_writer=may_sign_as_writer(actor(), case),
         has_signatures=_offers_signatures(found),
         in_doubt=IN_DOUBT if found.document and found.document.in_doubt else None,
         lines=found.lines,
@@ -145,16 +146,6 @@ def _offers_signatures(found: Minutes) -> bool:
     if is_installed() and may_upload(found):
         return True
     return bool(list_signed_files(MINUTES_DOCUMENT, meeting.id))
-
-
-def _may_sign(found: Minutes) -> bool:
-    """Return whether the reader may sign: they presided, or they are a chair and whoever presided no longer can."""
-    presided = find_chair(found.attendance)
-    if presided is not None and presided.user_id == actor().user_id:
-        return True
-    # Without a signatory the rule asks only whether the reader is a chair, which spares most readers a query.
-    case = SigningCase(found.meeting, signatory=None)
-    return may_sign_minutes(actor(), case) and find_signatory(found.attendance) is None
 
 
 @bp.route("/<int:meeting_id>/circulate", methods=["GET", "POST"])
