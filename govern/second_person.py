@@ -4,14 +4,13 @@ A kind keeps its own table, addresses and log entries, and describes what waits 
 the to-do item, the emails (``accounts/actions/requests.py``) and the buttons (``ui.second_person``).
 
 Where nobody in the kind's roles could agree, the board's chair or an auditor may: a *stand-in*. ``Answerers``
-(``accounts/queries/answerers.py``) alone decides who that is.
+(``accounts/queries/answerers.py``) alone decides who that is, and whom to invite while there is nobody.
 """
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from datetime import date
 
-from flask import Flask, current_app
+from flask import current_app
 from sqlalchemy import ColumnElement
 
 from govern.hooks import KeyedSlot
@@ -19,14 +18,14 @@ from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.links import Link, link_to
 from govern.kernel.messages import gettext as _
-from govern.pending import PendingItem, PendingKind, RareItems, rare_items
+from govern.pending import PendingKind
 
 STAND_IN_ROLES = frozenset({Role.CHAIR, Role.AUDITOR})
 REQUEST_CHANGED = _("The request has changed. Read it, then submit this form again.")
 NOTHING_WAITS = _("There is no pending request. It may have been answered or withdrawn.")
-ANOTHER_IN_SECRETARIAT = _("Go to People and appoint another person to the secretariat.")
-SECRETARIAT_OR_TREASURER = _("Go to People and either appoint a treasurer or add another person to the secretariat.")
-SECRETARIAT_OR_CHAIR = _("Go to People and either appoint a chair or add another person to the secretariat.")
+ANOTHER_IN_SECRETARIAT = _("Invite another person to the secretariat")
+SECRETARIAT_OR_TREASURER = _("Invite a treasurer, or another person to the secretariat")
+SECRETARIAT_OR_STAND_IN = _("Invite the board's chair, an auditor, or another person to the secretariat")
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -36,18 +35,13 @@ class RequestKind:
     todo: PendingKind
     roles: frozenset[Role]
     """Those who answer."""
-    whom_to_appoint: str
-    """What the page says while nobody could agree."""
     any_waits: ColumnElement[bool]
     list_waiting: Callable[[], Iterable[OpenRequest]]
+    whom_to_invite: str = ANOTHER_IN_SECRETARIAT
+    """What Home and the page say while nobody could agree, and inviting a stand-in would not help."""
 
     def concerns(self, actor: Actor) -> bool:
         return actor.has(*self.roles)
-
-    def list_items(self, actor: Actor, _today: date) -> Iterator[PendingItem]:
-        for request in self.list_waiting():
-            if request.may_agree(actor):
-                yield PendingItem(self.todo, request.headline, request.link, request.reason or request.asked_by)
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,12 +91,6 @@ class OpenRequest:
 
 
 request_kinds: KeyedSlot[str, RequestKind] = KeyedSlot()
-
-
-def add_request_kinds(app: Flask, *kinds: RequestKind) -> None:
-    for kind in kinds:
-        request_kinds.fill(app, {kind.todo.name: kind})
-        rare_items.fill(app, {kind.todo.name: RareItems(kind.concerns, kind.any_waits, kind.list_items)})
 
 
 def check_second_person(user_id: int, asked_by_id: int | None) -> None:

@@ -10,7 +10,10 @@ from govern.conduct.models import Case, Sitter
 from govern.conduct.queries.cases import waits_for_handler
 from govern.conduct.queries.notices import has_untold_member
 from govern.conduct.queries.people import side_of, sitting
+from govern.conduct.queries.requests import describe_missing_answerer, list_answerers
+from govern.conduct.rules.terms import Side
 from govern.database.statements import build_once, fetch_rows
+from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -49,6 +52,18 @@ def _list_cases(actor: Actor, today: date) -> Iterator[PendingItem]:
 
 
 WAITING_CASES = RareItems(lambda _actor: True, exists().where(Case.waits_for > ""), _list_cases)
+
+
+def _list_unanswerable(actor: Actor, _today: date) -> Iterator[PendingItem]:
+    statement = select(Case).where(Case.asked_step.is_not(None), side_of(actor) == Side.OFFICE.value)
+    for case in db.session.scalars(statement.order_by(Case.id)).unique().all():
+        if not list_answerers(case):
+            yield describe_missing_answerer(case).to_item(case.number, link_to("conduct.show", case_id=case.id))
+
+
+UNANSWERABLE_REQUESTS = RareItems(
+    lambda actor: actor.is_staff, exists().where(Case.asked_step.is_not(None)), _list_unanswerable
+)
 
 
 @build_once

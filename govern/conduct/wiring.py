@@ -16,7 +16,7 @@ from govern.conduct.handlers import (
     tie_accused,
 )
 from govern.conduct.holdings import list_holdings
-from govern.conduct.pending import WAITING_CASES
+from govern.conduct.pending import UNANSWERABLE_REQUESTS, WAITING_CASES
 from govern.conduct.queries.cases import has_cases
 from govern.conduct.queries.editions import is_cited
 from govern.conduct.queries.verification import check_cases
@@ -53,4 +53,4 @@ def register(app: Flask) -> None:
     needs_count.connect(app, is_exclusion)
     fixes_words.connect(app, is_exclusion)
     annulled.connect(app, follow_annulment)
-    rare_items.fill(app, {"case": WAITING_CASES})
+    rare_items.fill(app, {"case": WAITING_CASES, "case_request": UNANSWERABLE_REQUESTS})

@@ -37,6 +37,7 @@ from govern.meetings.routes.item_papers import PAPERS
 from govern.meetings.routes.old_minutes import OLD_PAPERS
 from govern.meetings.rules.document import ENCLOSED_MINUTES, MINUTES_FILE
 from govern.meetings.rules.old_minutes import OLD_MINUTES
+from govern.meetings.second_person import UNCONFIRMABLE_MINUTES, describe_missing_approver, find_missing_confirmer
 from govern.pending import pending_items, rare_items
 from govern.people.accounts.signals import (
     accepted_early,
@@ -122,6 +123,8 @@ def register(app: Flask) -> None:
     app.add_template_global(list_decisions_on_dues)
     app.add_template_global(find_named_purpose)
     app.add_template_global(goes_as_pdf)
+    app.add_template_global(find_missing_confirmer)
+    app.add_template_global(describe_missing_approver)
     checks.connect(app, check_minutes)
     pending_items.connect(app, list_pending_items)
     rare_items.fill(
@@ -130,6 +133,7 @@ def register(app: Flask) -> None:
             "item_objections": OBJECTIONS_TO_RULE_ON,
             "notice_held_up": NOTICES_HELD_UP,
             "minuted_elections": MINUTED_ELECTIONS,
+            "unconfirmable_minutes": UNCONFIRMABLE_MINUTES,
         },
     )
     premises.fill(app, {"meeting": premise_of_meeting})

@@ -8,12 +8,14 @@ from sqlalchemy import exists, select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.kernel.links import link_to
+from govern.kernel.links import Link, link_to
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.access import readable_meetings
+from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.decided import IS_DRAFT
 from govern.meetings.rules.access import may_propose_items
+from govern.meetings.second_person import find_missing_confirmer
 from govern.paper_decisions.queries import LACKS_MINUTES
 from govern.pending import PendingItem, PendingKind, RareItems
 from govern.voting.bylaws.models import PaperVote
@@ -45,14 +47,23 @@ def _list_unconfirmed(actor: Actor, _today: date) -> Iterator[PendingItem]:
     for meeting, asked in db.session.execute(statement):
         asked_by_meeting.setdefault(meeting, []).append(loads(asked))
     for meeting, asked_for_each in asked_by_meeting.items():
-        if any(actor.user_id in user_ids for user_ids in asked_for_each):
-            headline = _("Confirm the decisions: %(title)s", title=meeting.shown_title)
-        elif actor.is_staff and not all(asked_for_each):
-            headline = _("A decision cannot be confirmed yet: %(title)s", title=meeting.shown_title)
-        else:
-            continue
         link = link_to("meeting_decisions.confirm", meeting_id=meeting.id)
-        yield PendingItem(UNCONFIRMED, headline, link)
+        if any(actor.user_id in user_ids for user_ids in asked_for_each):
+            yield PendingItem(UNCONFIRMED, _("Confirm the decisions: %(title)s", title=meeting.shown_title), link)
+        elif actor.is_staff and not all(asked_for_each):
+            yield from _list_held_up(meeting, link)
+
+
+def _list_held_up(meeting: Meeting, link: Link) -> Iterator[PendingItem]:
+    """Say once for a meeting whom to invite, and once that something else stands in the way."""
+    unasked = [waiting for waiting in list_waiting_decisions(meeting) if waiting.obstacle or not waiting.confirmers]
+    missing = [find_missing_confirmer(waiting) for waiting in unasked]
+    if first := next(filter(None, missing), None):
+        yield first.to_item(_("Confirm the decisions: %(title)s", title=meeting.shown_title), link)
+    if not all(missing):
+        yield PendingItem(
+            UNCONFIRMED, _("A decision cannot be confirmed yet: %(title)s", title=meeting.shown_title), link
+        )
 
 
 DECISIONS_TO_CONFIRM = RareItems(may_propose_items, exists().where(IS_DRAFT), _list_unconfirmed)

@@ -12,7 +12,7 @@ from govern.kernel.messages import ngettext
 from govern.paper_decisions.queries import READY_TO_CONFIRM, list_closed_entries, list_elected_by, list_entries
 from govern.pending import PendingKind
 from govern.people.accounts.queries.signed_in import find_actor
-from govern.second_person import SECRETARIAT_OR_CHAIR, OpenRequest, RequestKind
+from govern.second_person import OpenRequest, RequestKind
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.votes.models import Decision, PaperDecision
 from govern.voting.votes.queries.access import barred_for
@@ -92,14 +92,12 @@ PAPER_VOTE = RequestKind(
         headline_for_many=lambda num: ngettext("%(num)s paper vote to confirm", "%(num)s paper votes to confirm", num),
     ),
     roles=STAFF_ROLES | {Role.CHAIR},
-    whom_to_appoint=SECRETARIAT_OR_CHAIR,
     any_waits=select(PaperVote.id).where(READY_TO_CONFIRM).exists(),
     list_waiting=lambda: _list_requests(READY_TO_CONFIRM),
 )
 PAPER_UNDO = RequestKind(
     PendingKind(name="paper_undo", menu_entry="votes", icon="undo-2", action=_("Answer"), personal=True),
     roles=PAPER_VOTE.roles,
-    whom_to_appoint=SECRETARIAT_OR_CHAIR,
     any_waits=exists().where(_UNDO_WAITS),
     list_waiting=lambda: _list_requests(_UNDO_WAITS),
 )

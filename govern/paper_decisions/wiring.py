@@ -13,8 +13,8 @@ from govern.paper_decisions.routes.questions import ask_about_record, ask_about_
 from govern.paper_decisions.second_person import PAPER_UNDO, PAPER_VOTE
 from govern.paper_decisions.signals import draft_kinds
 from govern.pending import rare_items
+from govern.people.accounts.routes.requests import add_request_kinds
 from govern.people.accounts.routes.stand_in import allow_stand_ins
-from govern.second_person import add_request_kinds
 from govern.services.attachments.signals import holders
 from govern.voting.votes.signals import closed_to_others
 

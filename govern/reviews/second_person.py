@@ -1,5 +1,6 @@
 """A department's letter that the secretariat enters frees nothing until a second person has compared the two."""
 
+from collections.abc import Callable
 from dataclasses import replace
 
 from sqlalchemy import select
@@ -11,17 +12,23 @@ from govern.pending import PendingKind
 from govern.reviews.models import Letter
 from govern.reviews.queries.letters import AWAITS_SECOND_PERSON, list_waiting_letters
 from govern.reviews.queries.reviews import ReviewLine, get_line
-from govern.second_person import SECRETARIAT_OR_CHAIR, OpenRequest, RequestKind
+from govern.second_person import OpenRequest, RequestKind
 from govern.voting.votes.actions.mails import is_guarded
 from govern.voting.votes.queries.access import find_ground, seat_holder
 from govern.voting.votes.queries.votes import get_vote
 
 
-def describe_entry(letter: Letter, line: ReviewLine) -> OpenRequest:
+def bar_conflicted(line: ReviewLine) -> Callable[[Actor], bool]:
+    """Return the test of whether a stand-in has a conflict of interest in the decision under review."""
+
     def has_conflict(actor: Actor) -> bool:
         vote = get_vote(line.vote_id)
         return is_guarded(vote) and find_ground(seat_holder(actor.user_id, vote.body_id), vote) is not None
 
+    return has_conflict
+
+
+def describe_entry(letter: Letter, line: ReviewLine) -> OpenRequest:
     names = {"number": line.number, "department": line.department}
     request = OpenRequest(
         ENTERED_LETTER,
@@ -30,7 +37,7 @@ def describe_entry(letter: Letter, line: ReviewLine) -> OpenRequest:
         asked_by_id=letter.by_id,
         asked_by=letter.by,
         key=letter.id,
-        bars_stand_in=has_conflict,
+        bars_stand_in=bar_conflicted(line),
     )
     if letter.undo_asked_by_id is None:
         return request
@@ -45,7 +52,6 @@ def _list_entries() -> list[OpenRequest]:
 ENTERED_LETTER = RequestKind(
     PendingKind(name="entered_letter", menu_entry="reviews", icon="mail", action=_("Answer"), personal=True),
     roles=STAFF_ROLES,
-    whom_to_appoint=SECRETARIAT_OR_CHAIR,
     any_waits=select(Letter.id).where(AWAITS_SECOND_PERSON).exists(),
     list_waiting=_list_entries,
 )

@@ -3,6 +3,7 @@
 from flask import Flask
 
 from govern.pending import pending_items
+from govern.people.accounts.routes.requests import add_request_kinds
 from govern.people.accounts.routes.stand_in import allow_stand_ins
 from govern.people.accounts.signals import address_corrected
 from govern.reviews.actions.annulments import withdraw_reviews
@@ -17,8 +18,7 @@ from govern.reviews.routes.briefs import enclose_brief, enclose_file_of_reply
 from govern.reviews.routes.certificates import KINDS
 from govern.reviews.routes.entries import ask_about_letter
 from govern.reviews.rules.letters import LETTER_PLACE
-from govern.reviews.second_person import ENTERED_LETTER
-from govern.second_person import add_request_kinds
+from govern.reviews.second_person import ENTERED_LETTER, bar_conflicted
 from govern.services.audit.signals import checks
 from govern.services.cluster.signals import silence_changed
 from govern.services.documents.signals import kinds
@@ -38,6 +38,7 @@ def register(app: Flask) -> None:
     enclosures.fill(app, {BRIEF: enclose_brief, LETTER_PLACE: enclose_file_of_reply})
     add_request_kinds(app, ENTERED_LETTER)
     allow_stand_ins(app, ENTERED_LETTER, ask_about_letter)
+    app.add_template_global(bar_conflicted)
     kinds.fill(app, KINDS)
     checks.connect(app, check_ends, check_record)
     pending_items.connect(app, list_pending_items)

@@ -40,9 +40,7 @@ def _is_last_step_a_proposal() -> ColumnElement[bool]:
 ACCEPTANCE = RequestKind(
     PendingKind(name="findings", menu_entry="settings", icon="triangle-alert", action=_("Answer"), personal=True),
     roles=frozenset(OVERSEERS),
-    whom_to_appoint=_(
-        "This step needs an auditor or chair who is not in the secretariat. Appoint one on the People page."
-    ),
+    whom_to_invite=_("Invite an auditor or a chair who is not in the secretariat"),
     any_waits=_is_last_step_a_proposal(),
     list_waiting=_list_acceptances,
 )

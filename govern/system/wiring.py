@@ -3,8 +3,8 @@
 from flask import Flask
 
 from govern.pending import pending_items
+from govern.people.accounts.routes.requests import add_request_kinds
 from govern.people.installation.signals import unwatched_signs
-from govern.second_person import add_request_kinds
 from govern.services.files.signals import content_erased
 from govern.system.actions.tasks import discard_download
 from govern.system.pending import list_pending_items

@@ -11,9 +11,8 @@ from govern.kernel.messages import ngettext
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.reviews.actions.clocks import ADOPTED
-from govern.reviews.queries.objections import list_replaced, list_taken_up
-from govern.reviews.queries.reviews import Correspondence, ReviewLine, get_correspondence, group_lines
-from govern.reviews.rules.clock import ReviewState
+from govern.reviews.queries.objections import list_taken_up, list_unmet
+from govern.reviews.queries.reviews import Correspondence, get_correspondence, group_lines
 from govern.reviews.rules.letters import PROPOSAL_DAYS
 from govern.services.cluster.queries import today_here
 from govern.tasks.actions.tasks import assign_task, drop_task
@@ -35,7 +34,7 @@ def follow_objections(actor: Actor, review: Correspondence) -> None:
     """Keep one task for the secretariat while lines of a review are blocked. The letter's own email announces it."""
     for task, _owner in tasks_of("review", *(line.id for line in review.lines)):
         drop_task(actor, task, reason=_("The department has changed its answer."), tells_owner=False)
-    blocked = _list_unmet(review)
+    blocked = list_unmet(review)
     if not blocked:
         return
     first = blocked[0]
@@ -57,11 +56,6 @@ def follow_objections(actor: Actor, review: Correspondence) -> None:
     )
 
 
-def _list_unmet(review: Correspondence) -> list[ReviewLine]:
-    replaced = list_replaced(review)
-    return [line for line in review.lines_in(ReviewState.OBJECTED) if line.review.subject_code not in replaced]
-
-
 def meet_objections(decision: Decision, vote: Vote, _profile: RuleProfile, subjects: Sequence[SubjectDraft]) -> None:
     """Complete the task of a review once new votes have adopted other words for all that was objected to."""
     if decision.outcome != ADOPTED:
@@ -69,7 +63,7 @@ def meet_objections(decision: Decision, vote: Vote, _profile: RuleProfile, subje
     reason = _("Decision %(number)s was adopted instead.", number=decision.number)
     for taken_up in group_lines(list_taken_up(vote.motion_id, subjects)):
         review = get_correspondence(taken_up.id)
-        if _list_unmet(review):
+        if list_unmet(review):
             continue
         for task, _owner in tasks_of("review", *(line.id for line in review.lines)):
             drop_task(SYSTEM, task, reason=reason, action=TaskAction.COMPLETE)

@@ -14,6 +14,7 @@ from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
 from govern.people.accounts.models import User
 from govern.people.members.models import Member
+from govern.reviews.queries.objections import is_being_lifted
 from govern.tasks.models import Goal, Task
 from govern.tasks.queries.access import is_given_by, is_owned_by, list_barred_task_ids
 from govern.tasks.queries.goals import awaits_finding_of
@@ -76,6 +77,9 @@ def _waiting_tasks(actor: Actor, today: date) -> Iterator[PendingItem]:
     for task in tasks:
         if task.id in hidden:
             continue
+        # The task comes back if the second person refuses the entry.
+        if task.source_kind == "review" and is_being_lifted(task.source_id):
+            continue
         if task.state == TaskState.DECLINED:
             yield _item(TASK_DECLINED, _("Task declined: %(title)s", title=task.title), task, task.owner)
         elif task.to_decide and task.asked_until:
@@ -106,7 +110,7 @@ def _select_waiting_tasks(actor: Actor, today: date) -> Select[*tuple[Any, ...]]
     owner = func.coalesce(member_name, person_name, "")
     tasks = _select_tasks().add_columns(Task.state, to_decide.label("to_decide"), owner.label("owner"))
     tasks = tasks.add_columns(Task.asked_until, Task.outsider, Task.person_id, person_name.label("person"))
-    tasks = tasks.add_columns(Task.parent_id, Task.member_id)
+    tasks = tasks.add_columns(Task.parent_id, Task.member_id, Task.source_kind, Task.source_id)
     return tasks.where(or_(is_own, to_decide))
 
 

@@ -219,7 +219,7 @@ def test_she_finishes_a_request_whose_answerer_has_left(app, office):
     office.save(REDUCE, cause="bank_fee", reason="From abroad")
     db.session.get(User, user_id).active = False
     db.session.commit()
-    assert "Nobody is available to approve your reduction" in office.get("/").text
+    assert "Nobody can approve this yet: Concession or write-off" in office.get("/").text
     assert 'action="/dues/reliefs/1/alone"' in office.get("/dues/reliefs").text
     for _twice in range(2):
         office.client.post("/dues/reliefs/1/alone")

@@ -18,71 +18,11 @@ from govern.people.bodies.rules import BodyKind
 from govern.second_person import request_kinds
 from govern.services.cluster.queries import today_here
 from govern.services.notifications.models import Mail
-from tests.support import cases, factories, paper
-from tests.support import votes as story
-from tests.support.mailbox import Mailbox
+from tests.support import factories, paper
 from tests.support.pages import flashed
-from tests.support.second_person import (
-    REASON,
-    ask_case,
-    ask_entered_letter,
-    ask_erasure,
-    ask_findings,
-    ask_paper_undo,
-    ask_paper_vote,
-    ask_relief,
-    ask_reopening,
-    ask_rescue,
-    ask_seat_facts,
-    ask_small_amount,
-    ask_tariff_correction,
-    ask_term_dates,
-    find_form,
-    is_on_home,
-)
+from tests.support.second_person import KINDS, REASON, Office, ask_erasure, ask_reopening, find_form, is_on_home
 
 pytestmark = pytest.mark.slow
-
-
-class Office:
-    """A cluster in which exactly one person could answer the ``asker``."""
-
-    def __init__(self, app, kind):
-        if kind == "case":
-            self.cluster = cases.Cluster(app, delivers=False)
-            asker = db.session.get_one(User, self.cluster.people["office"])
-        else:
-            house = story.found(members=["M01", "M02"], weights=False)
-            story.adopt(house, story.simple(), code="ordinary")
-            asker = house.staff_user
-        factories.appointment(asker, Capacity.STAFF, Role.ADMIN)
-        second = factories.officer(Role.AUDITOR, "Olga Other") if kind == "findings" else factories.staff("Olga Other")
-        self.asker_email = asker.email
-        self.second_email = second.email
-        self.second_id = second.id
-        self.asker = app.test_client().as_user(asker.id)
-        self.second = app.test_client().as_user(self.second_id)
-        self.box = Mailbox()
-
-    def send(self, address, **data):
-        assert self.asker.post(address, data=REASON | data).status_code == 303
-
-
-KINDS = {
-    "erasure": ask_erasure,
-    "rescue": ask_rescue,
-    "reopening": ask_reopening,
-    "relief": ask_relief,
-    "small_amount": ask_small_amount,
-    "tariff_correction": ask_tariff_correction,
-    "paper_vote": ask_paper_vote,
-    "paper_undo": ask_paper_undo,
-    "findings": ask_findings,
-    "term_dates": ask_term_dates,
-    "seat_facts": ask_seat_facts,
-    "entered_letter": ask_entered_letter,
-    "case": ask_case,
-}
 
 
 def test_every_kind_is_tried(lite_app):
@@ -122,9 +62,7 @@ def test_the_page_says_who_can_agree_or_whom_to_appoint(app, at_d, kind):
     asked = KINDS[kind](office)
     assert "from a second person: Olga Other." in office.asker.get(asked.page).text
     end_appointment(SYSTEM, db.session.scalars(select(Appointment).filter_by(user_id=office.second_id)).one())
-    assert re.search(
-        r"Nobody is available to approve.*(People and.*appoint|Appoint.*People)", office.asker.get(asked.page).text
-    )
+    assert re.search(r"Nobody is available to approve.* Invite ", office.asker.get(asked.page).text)
 
 
 @pytest.mark.reads_back("mail:second-person-asked", "mail:second-person-refused", "mail:second-person-agreed")

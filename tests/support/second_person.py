@@ -19,10 +19,10 @@ from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.queries.periods import closed_through
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.findings import Finding, RowFault
 from govern.people.accounts.keys import new_totp_secret
-from govern.people.accounts.models import Appointment, Erasure, Rescue
+from govern.people.accounts.models import Appointment, Erasure, Rescue, User
 from govern.people.accounts.signals import any_elected
 from govern.people.bodies.models import Seat
 from govern.people.bodies.rules import BodyKind
@@ -34,9 +34,11 @@ from govern.system.models import LastCheck
 from govern.system.queries.findings import list_proposals
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.votes.rules.subjects import SubjectDraft
-from tests.support import factories, paper
+from tests.support import cases, factories, paper
+from tests.support import votes as story
 from tests.support.dues import STAFF
 from tests.support.edits import seen
+from tests.support.mailbox import Mailbox
 from tests.support.pages import to_do
 from tests.support.reviews import decide, send_letters
 from tests.support.seats import correct_seat
@@ -151,6 +153,47 @@ def ask_case(office):
     office.box.take()
     case.do("office", "new_link", text="She has lost it.")
     return MadeRequest(f"/cases/{case.id}", "Confirm", lambda: case.row.token != case.token)
+
+
+class Office:
+    """A cluster in which exactly one person could answer the ``asker``."""
+
+    def __init__(self, app, kind):
+        if kind == "case":
+            self.cluster = cases.Cluster(app, delivers=False)
+            asker = db.session.get_one(User, self.cluster.people["office"])
+        else:
+            house = story.found(members=["M01", "M02"], weights=False)
+            story.adopt(house, story.simple(), code="ordinary")
+            asker = house.staff_user
+        factories.appointment(asker, Capacity.STAFF, Role.ADMIN)
+        second = factories.officer(Role.AUDITOR, "Olga Other") if kind == "findings" else factories.staff("Olga Other")
+        self.asker_email = asker.email
+        self.second_email = second.email
+        self.second_id = second.id
+        self.asker = app.test_client().as_user(asker.id)
+        self.second = app.test_client().as_user(self.second_id)
+        self.box = Mailbox()
+
+    def send(self, address, **data):
+        assert self.asker.post(address, data=REASON | data).status_code == 303
+
+
+KINDS = {
+    "erasure": ask_erasure,
+    "rescue": ask_rescue,
+    "reopening": ask_reopening,
+    "relief": ask_relief,
+    "small_amount": ask_small_amount,
+    "tariff_correction": ask_tariff_correction,
+    "paper_vote": ask_paper_vote,
+    "paper_undo": ask_paper_undo,
+    "findings": ask_findings,
+    "term_dates": ask_term_dates,
+    "seat_facts": ask_seat_facts,
+    "entered_letter": ask_entered_letter,
+    "case": ask_case,
+}
 
 
 def find_form(client, page, label):

@@ -60,7 +60,7 @@ def position_of(case: Case) -> Position:
         noticed=any(reported.notice_on for reported in case.reports),
         reported_before=any(reported.is_public or reported.publish_by for reported in case.reports[:-1]),
         withdrawn=any(reported.is_withdrawn for reported in case.reports),
-        approver=_find_approver(case),
+        approver=find_approver(case),
         erased=case.erased_on is not None,
         admitted=case.told,
         untold=frozenset(notice.side for notice in untold),
@@ -72,7 +72,7 @@ def position_of(case: Case) -> Position:
     )
 
 
-def _find_approver(case: Case) -> Side | None:
+def find_approver(case: Case) -> Side | None:
     """Return the side from which a second person must answer the secretariat's request, if there is one."""
     if case.asked_step is None:
         return None

@@ -34,6 +34,7 @@ from govern.conduct.queries.papers import (
 from govern.conduct.queries.people import list_bench, list_readers
 from govern.conduct.queries.position import find_earlier, position_of
 from govern.conduct.queries.reports import find_publication_day, may_be_guessed, reports_of
+from govern.conduct.queries.requests import describe_missing_answerer, list_answerers
 from govern.conduct.queries.submissions import list_unanswered
 from govern.conduct.routes import labels
 from govern.conduct.routes.blueprint import bp
@@ -45,7 +46,6 @@ from govern.conduct.rules.withholding import DoubtError
 from govern.config import address
 from govern.extensions import csrf
 from govern.kernel.errors import NotAllowedError, NotFoundError
-from govern.second_person import ANOTHER_IN_SECRETARIAT
 from govern.services.cluster.queries import today_here
 from govern.services.files.routes import send
 from govern.web.access import actor, allow, public
@@ -161,19 +161,19 @@ def _page(reading: CaseReading, author: Author, where: dict[str, Any], **options
         warnings=list_warnings(case, previews),
         asked=read_request(case) if side is Side.OFFICE else {},
         asked_report=name_reports(case).get(read_request(case).get("which", 0)),
-        answerers=_name_answerers(case, position.approver) if side is Side.OFFICE else [],
-        whom_to_appoint=ANOTHER_IN_SECRETARIAT,
         offers=offers,
         labels=labels,
+        **_describe_answerers(case, side),
         **describe_case(reading),
         **_describe_for_page(reading),
     )
 
 
-def _name_answerers(case: Case, approver: Side | None) -> list[str]:
-    if approver is None:
-        return []
-    return [user.name for user in list_readers(case, approver) if user.id != case.asked_by]
+def _describe_answerers(case: Case, side: Side) -> dict[str, Any]:
+    if side is not Side.OFFICE or case.asked_step is None:
+        return {}
+    names = [user.name for user in list_answerers(case)]
+    return {"answerers": names, "missing": None if names else describe_missing_answerer(case)}
 
 
 def _take(form: StepForm, author: Author, case: Case, step: Step) -> None:

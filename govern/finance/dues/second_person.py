@@ -110,7 +110,7 @@ RELIEF = RequestKind(
         ),
     ),
     roles=STAFF_ROLES | {Role.TREASURER},
-    whom_to_appoint=SECRETARIAT_OR_TREASURER,
+    whom_to_invite=SECRETARIAT_OR_TREASURER,
     any_waits=exists().where(_WAITS),
     list_waiting=_list_reliefs,
 )
@@ -137,10 +137,11 @@ def _list_own_reductions(actor: Actor, _today: date) -> Iterator[PendingItem]:
     answerers = Answerers()
     for relief in own:
         request = requests[relief.id]
+        # Where nobody could approve it, Home says whom to invite instead.
+        if not answerers.list_for(request):
+            continue
         amount = Money(relief.amount_minor, get_cluster().currency)
         headline = _("A reduction of %(amount)s is waiting for a second person's approval", amount=amount)
-        if not answerers.list_for(request):
-            headline = _("Nobody is available to approve your reduction of %(amount)s", amount=amount)
         yield PendingItem(WAITING_REDUCTION, headline, request.link, detail=relief.member.name)
 
 
@@ -173,7 +174,7 @@ def _list_corrections() -> list[OpenRequest]:
 TARIFF_CORRECTION = RequestKind(
     PendingKind(name="tariff_correction", menu_entry="dues", icon="scale", action=_("Answer"), personal=True),
     roles=STAFF_ROLES | {Role.TREASURER},
-    whom_to_appoint=SECRETARIAT_OR_TREASURER,
+    whom_to_invite=SECRETARIAT_OR_TREASURER,
     any_waits=exists().where(_CORRECTION_WAITS),
     list_waiting=_list_corrections,
 )
@@ -198,7 +199,7 @@ def _list_small_amounts() -> list[OpenRequest]:
 SMALL_AMOUNT = RequestKind(
     PendingKind(name="small_amount", menu_entry="dues", icon="banknote", action=_("Answer"), personal=True),
     roles=RELIEF.roles,
-    whom_to_appoint=SECRETARIAT_OR_TREASURER,
+    whom_to_invite=SECRETARIAT_OR_TREASURER,
     any_waits=exists().where(IS_REQUESTED),
     list_waiting=_list_small_amounts,
 )

@@ -41,6 +41,7 @@ from govern.finance.dues.routes.tariff_corrections import ask_about_correction
 from govern.finance.dues.second_person import RELIEF, SMALL_AMOUNT, TARIFF_CORRECTION, WAITING_REDUCTIONS
 from govern.finance.ledger.signals import entry_proof, income_years
 from govern.pending import pending_items, rare_items
+from govern.people.accounts.routes.requests import add_request_kinds
 from govern.people.accounts.routes.stand_in import allow_stand_ins
 from govern.people.accounts.signals import address_corrected
 from govern.people.members.signals import (
@@ -55,7 +56,6 @@ from govern.people.members.signals import (
     merger_changed,
     units_reported,
 )
-from govern.second_person import add_request_kinds
 from govern.services.audit.signals import checks
 from govern.services.files.signals import makers
 from govern.services.jobs.signals import daily_jobs, jobs

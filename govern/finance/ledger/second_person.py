@@ -33,7 +33,7 @@ def _list_reopenings() -> list[OpenRequest]:
 REOPENING = RequestKind(
     PendingKind(name="reopening", menu_entry="books", icon="lock-open", action=_("Answer"), personal=True),
     roles=STAFF_ROLES | {Role.TREASURER},
-    whom_to_appoint=SECRETARIAT_OR_TREASURER,
+    whom_to_invite=SECRETARIAT_OR_TREASURER,
     any_waits=exists().where(Closing.asked_by_id.is_not(None), Closing.reopened_at.is_(None)),
     list_waiting=_list_reopenings,
 )

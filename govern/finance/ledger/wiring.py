@@ -12,8 +12,8 @@ from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.routes.questions import ask_about_reopening
 from govern.finance.ledger.rules.chart import BANK_CHARGES, WRITTEN_OFF, AccountKind
 from govern.finance.ledger.second_person import REOPENING
+from govern.people.accounts.routes.requests import add_request_kinds
 from govern.people.accounts.routes.stand_in import allow_stand_ins
-from govern.second_person import add_request_kinds
 from govern.services.audit.signals import checks
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data, founded

@@ -19,7 +19,7 @@ from govern.meetings.rules.lifecycle import CAME, Duty
 from govern.meetings.rules.presence import voter_key
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import capacity_of
-from govern.people.accounts.queries.validity import valid_on
+from govern.people.accounts.queries.validity import gives_rights, valid_on
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.accounts.rules.names import same_name
 from govern.people.bodies.models import Seat
@@ -38,6 +38,8 @@ class WaitingDecision(NamedTuple):
     checked: CheckedDecision
     confirmers: Sequence[Confirmer]
     obstacle: str
+    unaccepted: Sequence[Confirmer] = ()
+    """Where nobody can confirm it: those who could once they have accepted their office."""
 
     def waits_for(self, user_id: int) -> bool:
         return not self.obstacle and any(confirmer.user.id == user_id for confirmer in self.confirmers)
@@ -49,29 +51,39 @@ def list_waiting_decisions(meeting: Meeting) -> list[WaitingDecision]:
     if not drafts:
         return []
     checker = DecisionChecker(meeting, written)
-    rows = _list_roles(meeting, checker.came)
-    people = [person for person, _since in rows]
-    new_ids = {person.user.id for person, since in rows if person.role.has(Role.CHAIR) and since >= checker.day}
+    people = _list_candidates(checker)
+    unaccepted = None
     waiting = []
     for draft in drafts:
         checked = checker.read(draft)
-        confirmers = _choose(checker, checked, people, new_ids)
-        waiting.append(WaitingDecision(checked, confirmers, checker.find_obstacle(checked)))
+        decision = WaitingDecision(checked, _choose(checker, checked, *people), checker.find_obstacle(checked))
+        if not decision.confirmers:
+            unaccepted = unaccepted or _list_candidates(checker, once_accepted=True)
+            decision = decision._replace(unaccepted=_choose(checker, checked, *unaccepted))
+        waiting.append(decision)
     return waiting
 
 
-def _list_people(meeting: Meeting, came: Sequence[Attendance]) -> list[Confirmer]:
-    return [person for person, _since in _list_roles(meeting, came)]
+def _list_candidates(checker: DecisionChecker, *, once_accepted: bool = False) -> tuple[list[Confirmer], set[int]]:
+    """Return those to choose from, and the ids of the chairs among them who took office since the meeting."""
+    rows = _list_roles(checker.meeting, checker.came, once_accepted=once_accepted)
+    new_ids = {person.user.id for person, since in rows if person.role.has(Role.CHAIR) and since >= checker.day}
+    return [person for person, _since in rows], new_ids
 
 
-def _list_roles(meeting: Meeting, came: Sequence[Attendance]) -> list[tuple[Confirmer, date]]:
+def _list_people(meeting: Meeting, came: Sequence[Attendance], *, once_accepted: bool = False) -> list[Confirmer]:
+    return [person for person, _since in _list_roles(meeting, came, once_accepted=once_accepted)]
+
+
+def _list_roles(meeting: Meeting, came: Sequence[Attendance], *, once_accepted: bool) -> list[tuple[Confirmer, date]]:
     """Return the chairs and those who came, once for each role that they hold today and with its first day."""
     attended = Appointment.user_id.in_([line.user_id for line in came if line.user_id])
+    holds = gives_rights(today_here(), once_accepted=once_accepted)
     statement = (
         select(User, Appointment, Seat.body_id)
         .join_from(Appointment, Appointment.user)
         .outerjoin(Seat, Seat.id == Appointment.seat_id)
-        .where(or_(attended, Appointment.role == Role.CHAIR), valid_on(today_here()), User.active)
+        .where(or_(attended, Appointment.role == Role.CHAIR), holds, User.active)
         .order_by(Appointment.id)
     )
     people = []
@@ -159,7 +171,7 @@ def list_chairs_of(meeting: Meeting) -> list[Confirmer]:
     return _pick_chairs(meeting, (), _list_people(meeting, ()))
 
 
-def list_approval_confirmers(meeting: Meeting, deciding: Meeting) -> list[Confirmer]:
+def list_approval_confirmers(meeting: Meeting, deciding: Meeting, *, once_accepted: bool = False) -> list[Confirmer]:
     """Return who can confirm that the corrected minutes of ``meeting`` are what ``deciding`` approved.
 
     That is whoever chaired it. If they made a change themselves or may not read one, it is the others who came.
@@ -167,7 +179,8 @@ def list_approval_confirmers(meeting: Meeting, deciding: Meeting) -> list[Confir
     came = [line for line in list_attendance(deciding.id) if line.presence in CAME]
     came_ids = {line.user_id for line in came}
     # A chair who missed the meeting cannot tell what it approved.
-    people = [person for person in _list_people(deciding, came) if person.user.id in came_ids]
+    holders = _list_people(deciding, came, once_accepted=once_accepted)
+    people = [person for person in holders if person.user.id in came_ids]
     voter_ids = {line.user_id for line in came if vote_of(deciding.body_kind, line)}
     voters = [person for person in people if person.user.id in voter_ids]
     guarded = list_changed_guarded_items(meeting, since=deciding.starts_at)

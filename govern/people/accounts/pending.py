@@ -1,4 +1,4 @@
-"""To-do items about people: appointments, changes of name, lost phones, and requests to a stand-in."""
+"""To-do items about people: appointments, changes of name, lost phones, and requests for a second person."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -8,6 +8,7 @@ from typing import Any
 from sqlalchemy import Select, and_, bindparam, exists, or_, select
 
 from govern.database.statements import build_once, fetch_rows
+from govern.extensions import db
 from govern.kernel.actor import STAFF_ROLES, Actor, Capacity, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -15,12 +16,14 @@ from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind, RareItems
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.answerers import Answerers
+from govern.people.accounts.queries.missing import describe_missing
+from govern.people.accounts.queries.questions import get_question
 from govern.people.accounts.queries.rescues import LOSS_WAITS, list_reporters_of_loss
 from govern.people.accounts.queries.terms import ENDED_UNACCEPTED, list_ended_unaccepted
-from govern.people.accounts.queries.validity import stands_on
-from govern.people.accounts.rules.appointments import CONFIRMS, Awaits, Ending
+from govern.people.accounts.queries.validity import gives_role, stands_on
+from govern.people.accounts.rules.appointments import AGREED_FIRST, CONFIRMS, Awaits, Ending
 from govern.people.accounts.second_person import describe_loss
-from govern.second_person import STAND_IN_ROLES, RequestKind
+from govern.second_person import ANOTHER_IN_SECRETARIAT, STAND_IN_ROLES, RequestKind
 
 APPOINTMENT = PendingKind(
     name="appointment",
@@ -115,6 +118,52 @@ def _unknown_endings(_actor: Actor, _today: date) -> Iterator[PendingItem]:
 
 
 UNKNOWN_ENDINGS = RareItems(lambda actor: actor.is_staff, exists().where(_TO_BE_ASKED), _unknown_endings)
+
+
+def request_items(kind: RequestKind) -> RareItems:
+    """Ask those who can agree. While nobody can, tell the asker and the secretariat whom to invite."""
+
+    def list_items(actor: Actor, _today: date) -> Iterator[PendingItem]:
+        answerers = Answerers()
+        for request in kind.list_waiting():
+            is_own = actor.user_id == request.asked_by_id
+            if request.may_agree(actor):
+                yield PendingItem(kind.todo, request.headline, request.link, request.reason or request.asked_by)
+            elif is_own or (actor.is_staff and request.may_refuse(actor)):
+                missing = answerers.find_missing(request)
+                if missing:
+                    yield missing.to_item(request.headline, request.link)
+
+    return RareItems(lambda actor: actor.is_staff or kind.concerns(actor), kind.any_waits, list_items)
+
+
+_AWAITS_OTHERS = Appointment.awaits.in_(AGREED_FIRST) & Appointment.ended_at.is_(None)
+
+
+def _list_unconfirmable_appointments(actor: Actor, today: date) -> Iterator[PendingItem]:
+    """List the appointments to vote for a member that are not the actor's to confirm, and are nobody else's either."""
+    is_for_others = or_(Appointment.awaits == Awaits.MEMBER, Appointment.user_id == actor.user_id)
+    statement = select(Appointment.id).where(_AWAITS_OTHERS, is_for_others, stands_on(today)).order_by(Appointment.id)
+    for appointment_id in db.session.scalars(statement).all():
+        question = get_question(appointment_id)
+        if question.answerers:
+            continue
+        if question.appointment.awaits is Awaits.MEMBER:
+            whom_to_invite = _("Invite an administrator for %(label)s", label=question.label)
+            could_agree = gives_role(CONFIRMS, today, once_accepted=True)
+            could_agree &= Appointment.member_id == question.appointment.member_id
+        else:
+            whom_to_invite = ANOTHER_IN_SECRETARIAT
+            could_agree = gives_role(STAFF_ROLES, today, once_accepted=True)
+        unaccepted = select(User).join_from(Appointment, Appointment.user).order_by(Appointment.id)
+        unaccepted = unaccepted.where(could_agree, User.active, User.id != question.person.id)
+        request = _("Appointment to confirm: %(name)s", name=question.person.name)
+        yield describe_missing(whom_to_invite, db.session.scalars(unaccepted)).to_item(request, link_to("people.index"))
+
+
+UNCONFIRMABLE_APPOINTMENTS = RareItems(
+    lambda actor: actor.is_staff, exists().where(_AWAITS_OTHERS), _list_unconfirmable_appointments
+)
 
 
 def stand_in_items(kind: RequestKind) -> RareItems:

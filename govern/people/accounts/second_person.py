@@ -13,7 +13,7 @@ from govern.pending import PendingKind
 from govern.people.accounts.models import Appointment, Erasure, Rescue, TermRequest, User
 from govern.people.accounts.queries.answerers import Answerers
 from govern.people.bodies.models import Seat
-from govern.second_person import ANOTHER_IN_SECRETARIAT, SECRETARIAT_OR_CHAIR, OpenRequest, RequestKind
+from govern.second_person import OpenRequest, RequestKind
 
 _ERASURE_WAITS = Erasure.done_at.is_(None) & Erasure.refused_at.is_(None)
 _RESCUE_WAITS = Rescue.due_at.is_(None) & Rescue.done_at.is_(None) & Rescue.refused_at.is_(None)
@@ -108,21 +108,18 @@ def _list_rescues() -> list[OpenRequest]:
 ERASURE = RequestKind(
     PendingKind(name="erasure", menu_entry="people", icon="trash-2", action=_("Answer")),
     roles=STAFF_ROLES,
-    whom_to_appoint=ANOTHER_IN_SECRETARIAT,
     any_waits=exists().where(_ERASURE_WAITS),
     list_waiting=_list_erasures,
 )
 RESCUE = RequestKind(
     PendingKind(name="rescue", menu_entry="people", icon="shield-check", action=_("Answer"), urgent=True),
     roles=STAFF_ROLES,
-    whom_to_appoint=ANOTHER_IN_SECRETARIAT,
     any_waits=exists().where(_RESCUE_WAITS),
     list_waiting=_list_rescues,
 )
 TERM_DATES = RequestKind(
     PendingKind(name="term_dates", menu_entry="bodies", icon="landmark", action=_("Answer"), personal=True),
     roles=STAFF_ROLES | {Role.CHAIR},
-    whom_to_appoint=SECRETARIAT_OR_CHAIR,
     any_waits=exists(TermRequest.appointment_id),
     list_waiting=_list_term_requests,
 )

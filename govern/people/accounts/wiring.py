@@ -10,16 +10,21 @@ from govern.people.accounts.actions.invited import REMIND_JOB, mail_reminders
 from govern.people.accounts.actions.leaving import FINISH_JOB, finish_leaving
 from govern.people.accounts.actions.login import LINK_JOB, forget_expired, mail_sign_in_link
 from govern.people.accounts.holdings import list_holdings
-from govern.people.accounts.pending import LOST_PHONES, NEW_NAMES, UNKNOWN_ENDINGS, list_pending_items
+from govern.people.accounts.pending import (
+    LOST_PHONES,
+    NEW_NAMES,
+    UNCONFIRMABLE_APPOINTMENTS,
+    UNKNOWN_ENDINGS,
+    list_pending_items,
+)
 from govern.people.accounts.queries.acting import list_liaison_appointments
 from govern.people.accounts.queries.mailboxes import name_in_shared_mailbox
 from govern.people.accounts.routes.blueprint import bp, people_bp
 from govern.people.accounts.routes.questions import ask_about_erasure, ask_about_rescue, ask_about_term
-from govern.people.accounts.routes.requests import view_request
+from govern.people.accounts.routes.requests import add_request_kinds, foresee_request, view_request
 from govern.people.accounts.routes.stand_in import allow_stand_ins
 from govern.people.accounts.second_person import ERASURE, RESCUE, TERM_DATES
 from govern.people.accounts.signals import address_changed, belongings
-from govern.second_person import add_request_kinds
 from govern.services.cluster.signals import liaison_appointments
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import reader_name
@@ -34,6 +39,7 @@ def register(app: Flask) -> None:
     liaison_appointments.fill(app, list_liaison_appointments)
     reader_name.fill(app, name_in_shared_mailbox)
     rare_items.fill(app, {"name": NEW_NAMES, "ending": UNKNOWN_ENDINGS, "lost_phone": LOST_PHONES})
+    rare_items.fill(app, {"unconfirmable_appointment": UNCONFIRMABLE_APPOINTMENTS})
     pending_items.connect(app, list_pending_items)
     belongings.connect(app, list_help_address)
     address_changed.connect(app, follow_help_address)
@@ -43,3 +49,4 @@ def register(app: Flask) -> None:
     allow_stand_ins(app, RESCUE, ask_about_rescue)
     allow_stand_ins(app, TERM_DATES, ask_about_term)
     app.add_template_global(view_request)
+    app.add_template_global(foresee_request)

@@ -10,7 +10,7 @@ from govern.kernel.messages import gettext as _
 from govern.pending import PendingKind
 from govern.people.accounts.queries.people import get_user, list_seat_holders
 from govern.people.bodies.models import Seat, SeatRequest
-from govern.second_person import ANOTHER_IN_SECRETARIAT, OpenRequest, RequestKind
+from govern.second_person import OpenRequest, RequestKind
 from govern.services.cluster.queries import today_here
 
 
@@ -39,7 +39,6 @@ def _list_seat_requests() -> list[OpenRequest]:
 SEAT_FACTS = RequestKind(
     PendingKind(name="seat_facts", menu_entry="bodies", icon="landmark", action=_("Answer"), personal=True),
     roles=STAFF_ROLES,
-    whom_to_appoint=ANOTHER_IN_SECRETARIAT,
     any_waits=exists(SeatRequest.seat_id),
     list_waiting=_list_seat_requests,
 )

@@ -4,6 +4,7 @@ from flask import Flask
 
 from govern.holdings import member_holdings
 from govern.pending import pending_items, rare_items
+from govern.people.accounts.routes.requests import add_request_kinds
 from govern.people.accounts.routes.stand_in import allow_stand_ins
 from govern.people.accounts.signals import seat_term
 from govern.people.bodies.actions.corrections import APPLY_JOB, apply_version
@@ -14,7 +15,6 @@ from govern.people.bodies.pending import TREASURERS_TO_ASK, UNCHECKED_SEATS, lis
 from govern.people.bodies.routes.blueprint import bp
 from govern.people.bodies.routes.questions import ask_about_seat
 from govern.people.bodies.second_person import SEAT_FACTS
-from govern.second_person import add_request_kinds
 from govern.services.jobs.signals import daily_jobs, jobs
 
 

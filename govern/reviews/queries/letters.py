@@ -53,6 +53,17 @@ def list_unconfirmed_lines(review_id: int) -> set[int]:
     return line_ids
 
 
+def list_lines_being_freed(review_id: int) -> set[int]:
+    """Return the ids of a correspondence's lines that only a second person's confirmation keeps from being free."""
+    line_ids = set()
+    for letter in list_letters(review_id):
+        for part in letter.parts:
+            is_being_undone = letter.undo_asked_by_id is not None and part.effect in HOLDING
+            if part.effect is LetterEffect.WAITS or is_being_undone:
+                line_ids.add(part.review_id)
+    return line_ids
+
+
 def _load(which: ColumnElement[bool]) -> Sequence[Letter]:
     statement = select(Letter).where(which).options(joinedload(Letter.parts)).order_by(Letter.id)
     # What was read before the review was locked may have been confirmed since.

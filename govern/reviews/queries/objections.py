@@ -8,7 +8,8 @@ from sqlalchemy import Select, and_, or_, select
 from govern.extensions import db
 from govern.reviews import signals
 from govern.reviews.models import Review
-from govern.reviews.queries.reviews import Correspondence, ReviewLine, lines_statement, read_lines
+from govern.reviews.queries.letters import list_lines_being_freed
+from govern.reviews.queries.reviews import Correspondence, ReviewLine, get_correspondence, lines_statement, read_lines
 from govern.reviews.rules.clock import Answer, ReviewState
 from govern.services.cluster.queries import today_here
 from govern.voting.votes.models import Decision, Motion, Vote
@@ -69,6 +70,19 @@ def list_replaced(review: Correspondence) -> dict[str, str]:
     if entry is not None and entry.kind is ActKind.SUPERSEDED and entry.by_id is not None:
         replaced |= dict.fromkeys(blocked, db.session.get_one(Decision, entry.by_id).number)
     return {code: number for code, number in replaced.items() if code in blocked}
+
+
+def list_unmet(review: Correspondence) -> list[ReviewLine]:
+    """Return the blocked lines that no later decision has replaced."""
+    replaced = list_replaced(review)
+    return [line for line in review.lines_in(ReviewState.OBJECTED) if line.review.subject_code not in replaced]
+
+
+def is_being_lifted(review_id: int) -> bool:
+    """Tell whether entries that wait for a second person would leave no objection in this review to answer."""
+    review = get_correspondence(review_id)
+    being_freed = list_lines_being_freed(review.id)
+    return bool(being_freed) and all(line.id in being_freed for line in list_unmet(review))
 
 
 def _only_taken_up(

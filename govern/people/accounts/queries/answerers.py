@@ -10,10 +10,11 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.missing import MissingPerson, describe_missing
 from govern.people.accounts.queries.signed_in import OFFICE_KEY, capacity_of, members_of
 from govern.people.accounts.queries.validity import gives_role, has_left, is_treasurer_by_seat, stands_on, valid_on
 from govern.people.bodies.models import IS_BOARD, Body, Seat
-from govern.second_person import STAND_IN_ROLES, OpenRequest, RequestKind
+from govern.second_person import SECRETARIAT_OR_STAND_IN, STAND_IN_ROLES, OpenRequest, RequestKind
 from govern.services.cluster.queries import today_here
 
 
@@ -29,14 +30,13 @@ class Answerers:
     """Says who could agree to a request today. It keeps what it has read, because a page may list many requests."""
 
     def __init__(self) -> None:
-        self._by_kind: dict[RequestKind, list[Answerer]] = {}
+        self._by_kind: dict[tuple[RequestKind, bool], list[Answerer]] = {}
         self._members_by_user: dict[int, frozenset[int]] = {}
+        self._missing: dict[tuple[str, tuple[User, ...]], MissingPerson] = {}
 
     def list_for(self, request: OpenRequest) -> list[Answerer]:
         """Return those who could agree, once for each such role: the usual people or, failing them, the stand-ins."""
-        if request.kind not in self._by_kind:
-            self._by_kind[request.kind] = _list_in_roles(request.kind.roles | STAND_IN_ROLES)
-        candidates = self._by_kind[request.kind]
+        candidates = self._list_candidates(request.kind)
         usual = [candidate for candidate in candidates if request.may_agree(candidate.role)]
         if usual or request.key is None:
             return usual
@@ -49,6 +49,29 @@ class Answerers:
             return False
         roles = {(answerer.user.id, answerer.role.capacity_key) for answerer in self.list_for(request)}
         return (actor.user_id, actor.capacity_key) in roles
+
+    def find_missing(self, request: OpenRequest) -> MissingPerson | None:
+        """Return whom to invite, or None if somebody could agree."""
+        if self.list_for(request):
+            return None
+        unaccepted = self._list_candidates(request.kind, once_accepted=True)
+        able = [candidate for candidate in unaccepted if request.may_agree(candidate.role)]
+        whom_to_invite = request.kind.whom_to_invite
+        if request.key is not None:
+            able += self._list_impartial(request, [candidate for candidate in unaccepted if candidate.oversees])
+            # A chair or an auditor who is there already is barred from this request, so they are not suggested.
+            if not any(candidate.oversees for candidate in (*self._list_candidates(request.kind), *unaccepted)):
+                whom_to_invite = SECRETARIAT_OR_STAND_IN
+        advice = whom_to_invite, tuple(candidate.user for candidate in able)
+        if advice not in self._missing:
+            self._missing[advice] = describe_missing(*advice)
+        return self._missing[advice]
+
+    def _list_candidates(self, kind: RequestKind, *, once_accepted: bool = False) -> list[Answerer]:
+        if (kind, once_accepted) not in self._by_kind:
+            found = _list_in_roles(kind.roles | STAND_IN_ROLES, once_accepted=once_accepted)
+            self._by_kind[kind, once_accepted] = found
+        return self._by_kind[kind, once_accepted]
 
     def _list_impartial(self, request: OpenRequest, overseers: list[Answerer]) -> list[Answerer]:
         if not overseers:
@@ -74,14 +97,14 @@ class Answerers:
         return impartial
 
 
-def _list_in_roles(roles: Collection[Role]) -> list[Answerer]:
+def _list_in_roles(roles: Collection[Role], *, once_accepted: bool) -> list[Answerer]:
     today = today_here()
     statement = (
         select(User, Appointment, Seat.body_id, IS_BOARD, is_treasurer_by_seat(today))
         .join_from(Appointment, Appointment.user)
         .outerjoin(Seat, Seat.id == Appointment.seat_id)
         .outerjoin(Body, Body.id == Seat.body_id)
-        .where(gives_role(roles, today), User.active)
+        .where(gives_role(roles, today, once_accepted=once_accepted), User.active)
         .order_by(Appointment.id)
     )
     found = []

@@ -12,7 +12,7 @@ from govern.database import start_of_day_here
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.rules.appointments import Awaits, Ending
+from govern.people.accounts.rules.appointments import UNACCEPTED, Awaits, Ending
 from govern.people.bodies.models import Seat
 from govern.people.members.models import Member, StatusChange
 from govern.services.cluster.queries import get_cluster, today_here
@@ -100,12 +100,19 @@ def is_treasurer_by_seat(day: Any) -> ColumnElement[bool]:
     return and_(Appointment.seat_id.is_not(None), Appointment.seat_id.in_(carrying), ~_has_given_way(day, Appointment))
 
 
-def gives_role(roles: Collection[Role], day: date) -> ColumnElement[bool]:
+def gives_rights(day: date, *, once_accepted: bool = False) -> ColumnElement[bool]:
+    """Return ``valid_on`` or, with ``once_accepted``, the condition that only its holder's acceptance is missing."""
+    if once_accepted:
+        return and_(stands_on(day), Appointment.valid_from <= day, Appointment.awaits.in_(UNACCEPTED), ~lost_by(day))
+    return valid_on(day)
+
+
+def gives_role(roles: Collection[Role], day: date, *, once_accepted: bool = False) -> ColumnElement[bool]:
     """Condition: the appointment gives one of ``roles`` on ``day``, by itself or through its seat."""
     has_role: ColumnElement[bool] = Appointment.role.in_(roles)
     if Role.TREASURER in roles:
         has_role = or_(has_role, is_treasurer_by_seat(day))
-    return and_(has_role, valid_on(day))
+    return and_(has_role, gives_rights(day, once_accepted=once_accepted))
 
 
 def is_registered(appointment: Any = Appointment) -> ColumnElement[bool]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from flask import redirect, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
@@ -14,6 +14,7 @@ from govern.people.accounts.forms import UninvitedForm
 from govern.people.accounts.queries.invited import Invitation, list_invited_by, list_uninvited
 from govern.people.accounts.routes.blueprint import people_bp
 from govern.people.accounts.rules.access import may_invite_holders, may_invite_people
+from govern.people.accounts.rules.browsers import local_path
 from govern.web.access import actor, allow
 from govern.web.forms import flash_message, prefilled, submitted
 from govern.web.pages import page
@@ -22,8 +23,12 @@ from govern.web.pages import page
 @people_bp.post("/people/remind")
 @allow(may_invite_people)
 def remind() -> Response:
-    remind_and_say(list_invited_by(actor()))
-    return redirect(url_for("people.index"), code=303)
+    """Remind all who have not accepted, or only the ``people`` for whom the page at ``next`` waits."""
+    invitations = list_invited_by(actor())
+    if chosen := request.form.get("people", "").split():
+        invitations = [invitation for invitation in invitations if str(invitation.User.id) in chosen]
+    remind_and_say(invitations)
+    return redirect(local_path(request.form.get("next")) or url_for("people.index"), code=303)
 
 
 def remind_and_say(invitations: Sequence[Invitation]) -> None:
