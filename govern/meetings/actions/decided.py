@@ -1,6 +1,6 @@
 """Write a decision under an item, change it while it is a draft, and ask for its confirmation."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from sqlalchemy import select
@@ -19,7 +19,7 @@ from govern.meetings.actions.decided_attendance import recheck_decisions
 from govern.meetings.actions.item_votes import align_confidentiality, link_vote, release_vote
 from govern.meetings.actions.locks import lock_unapproved, lock_unsealed
 from govern.meetings.actions.revisions import withhold_main_document
-from govern.meetings.models import AgendaItem, ItemDecision, Meeting, SettledElection
+from govern.meetings.models import AgendaItem, ItemDecision, Meeting, MinutedSeat, SettledElection
 from govern.meetings.queries.confirmers import list_approval_confirmers, list_waiting_decisions
 from govern.meetings.queries.decided import IS_DRAFT, find_earlier, list_decided, list_replaceable
 from govern.meetings.queries.decided_checks import DecisionChecker, check_settleable, list_offered_rules
@@ -31,6 +31,7 @@ from govern.meetings.queries.votes import is_taken, list_votes
 from govern.meetings.rules.document_cues import find_other_count
 from govern.meetings.rules.lifecycle import Outcome, is_running
 from govern.people.accounts.actions.earlier_offices import remove_unused_people
+from govern.people.bodies.actions.seats import delete_untouched_seats
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here, translated_for
@@ -95,19 +96,25 @@ def drop_draft(actor: Actor, decided: ItemDecision) -> None:
         release_vote(actor, decided.item, decided.vote)
     # The request to confirm the next draft must not pass for one that has been sent.
     retire_keys(db.metadata.tables[ItemDecision.__tablename__], ItemDecision.id == decided.id)
-    elected_ids = drop_slate(decided)
+    slate = drop_slate(decided)
     db.session.delete(decided)
     db.session.flush()
-    remove_unused_people(elected_ids)
+    remove_leftovers(actor, slate)
 
 
-def drop_slate(decided: ItemDecision) -> list[int]:
-    """Delete whom a draft elects and which prepared elections it settles. Return the ids of those people."""
+def drop_slate(decided: ItemDecision) -> list[MinutedSeat]:
+    """Delete whom a draft elects and which prepared elections it settles. Return the former."""
     rows = list_seats_of(decided)
     for row in [*rows, *db.session.scalars(select(SettledElection).filter_by(decided_id=decided.id))]:
         db.session.delete(row)
     db.session.flush()
-    return [row.user_id for row in rows]
+    return rows
+
+
+def remove_leftovers(actor: Actor, dropped: Sequence[MinutedSeat]) -> None:
+    """Delete the people and seats that were added for a dropped slate alone."""
+    remove_unused_people([row.user_id for row in dropped])
+    delete_untouched_seats(actor, [row.seat_id for row in dropped if row.adds_seat])
 
 
 def correct_figures(actor: Actor, decided: ItemDecision, figures: Numbers | None) -> None:

@@ -13,7 +13,7 @@ from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.agenda import note_outcome
-from govern.meetings.actions.decided import drop_slate, in_words, lock_draft, write_draft
+from govern.meetings.actions.decided import drop_slate, in_words, lock_draft, remove_leftovers, write_draft
 from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting, MinutedSeat, SettledElection
 from govern.meetings.queries.decided import find_decided, list_decided, pick_replaceable
@@ -24,6 +24,7 @@ from govern.meetings.queries.elected import (
     NOBODY_CHOSEN,
     PreparedElection,
     check_majority,
+    count_announced_seats,
     list_known_people,
     list_prepared_elections,
     list_seats_of,
@@ -31,14 +32,17 @@ from govern.meetings.queries.elected import (
 )
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.rules.lifecycle import Outcome
-from govern.people.accounts.actions.earlier_offices import add_without_account, remove_unused_people
+from govern.people.accounts.actions.earlier_offices import add_without_account
 from govern.people.accounts.actions.people import check_seat_owner
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.mailboxes import find_person
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.validity import last_instant_of
 from govern.people.accounts.rules.names import same_name
-from govern.people.bodies.models import Seat
+from govern.people.bodies.actions.seats import add_elected_seat
+from govern.people.bodies.models import Body, Seat
+from govern.people.bodies.queries import count_ordinary_seats
+from govern.people.bodies.rules import ORDINARY_SEAT
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.queries.profiles import get_profile, terms_of
 from govern.voting.elections.actions.slates import seat_slate, unseat_slate
@@ -56,11 +60,19 @@ class Newcomer(NamedTuple):
     email: str
 
 
+@dataclass(frozen=True, eq=False)
+class NewSeat:
+    """A seat that the body does not have yet. ``office`` is one of the ``USUAL_OFFICES``."""
+
+    body: Body
+    office: str
+
+
 @dataclass(frozen=True, slots=True)
 class ElectionDraft:
     """What the writer says. ``elected`` has the id of a known person, or a newcomer, for seats of one body."""
 
-    elected: Mapping[Seat, int | Newcomer]
+    elected: Mapping[Seat | NewSeat, int | Newcomer]
     first_day: date
     last_day: date | None
     result: StatedResult
@@ -107,15 +119,26 @@ def edit_election(actor: Actor, decided: ItemDecision, draft: ElectionDraft) -> 
 
 def _write(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: ElectionDraft, before: str) -> None:
     _check_term(draft, day_of_meeting(item.meeting))
-    people = {seat: _find_or_add(actor, chosen) for seat, chosen in draft.elected.items()}
+    earlier = drop_slate(decided) if decided.id else []
+    added_ids = {row.seat_id for row in earlier if row.adds_seat}
+    people: dict[Seat, User] = {}
+    for wanted, chosen in draft.elected.items():
+        if isinstance(wanted, NewSeat):
+            seat = add_elected_seat(actor, wanted.body, wanted.office)
+            added_ids.add(seat.id)
+        else:
+            seat = wanted
+        people[seat] = _find_or_add(actor, chosen)
     _check_people(people, draft.first_day)
-    earlier_ids = drop_slate(decided) if decided.id else []
     settled = [each for each in list_prepared_elections(item) if _is_settled_by(each, list(people))]
     rule = get_profile(settled[0].vote.profile_id) if settled else choose_election_rule(item.meeting)
     sentences = []
     for seat, person in people.items():
         sentence = word_election(person.name, seat.full_name, draft.first_day, draft.last_day)
-        sentences.append(" ".join(in_cluster_language(sentence).split()))
+        words = in_cluster_language(sentence).split()
+        if seat.id in added_ids:
+            words.append(in_cluster_language(_("This seat is new.")))
+        sentences.append(" ".join(words))
     columns = {
         "text": "\n\n".join(filter(None, [*sentences, draft.further_words])),
         "mover": decided.mover or "",
@@ -127,13 +150,30 @@ def _write(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: Electio
 
     days = {"first_day": draft.first_day, "last_day": draft.last_day}
     for seat, person in people.items():
-        db.session.add(MinutedSeat(decided_id=decided.id, seat_id=seat.id, user_id=person.id, **days))
+        is_new = seat.id in added_ids
+        db.session.add(MinutedSeat(decided_id=decided.id, seat_id=seat.id, user_id=person.id, adds_seat=is_new, **days))
     for election in settled:
         db.session.add(SettledElection(decided_id=decided.id, vote_id=election.vote.id))
     db.session.flush()
-    remove_unused_people(earlier_ids)
+    remove_leftovers(actor, earlier)
     rows = list_seats_of(decided)
+    _check_size(rows, settled)
     check_slate(rows[0].seat.body_id, slate_of(rows))
+
+
+def _check_size(rows: Sequence[MinutedSeat], settled: Sequence[PreparedElection]) -> None:
+    """Refuse new ordinary seats that make more than the notice announced."""
+    body_id = rows[0].seat.body_id
+    announced = count_announced_seats(settled, body_id)
+    adds_ordinary = any(row.adds_seat and row.seat.facts == ORDINARY_SEAT for row in rows)
+    if announced and adds_ordinary and count_ordinary_seats(body_id) > announced:
+        raise InputError(
+            _(
+                "The new seats would give this body more ordinary seats than the notice announced (%(number)s). "
+                "Use the seats that it already has first.",
+                number=announced,
+            )
+        )
 
 
 def _check_term(draft: ElectionDraft, held_on: date) -> None:

@@ -44,6 +44,7 @@ class PreparedElection(NamedTuple):
     vote: Vote
     body_id: int | None
     office_id: int | None
+    seats: int
 
 
 def list_minuted_seats(decided_ids: Collection[int]) -> dict[int, list[MinutedSeat]]:
@@ -142,13 +143,18 @@ def list_prepared_elections(item: AgendaItem) -> list[PreparedElection]:
     is_settled = Vote.id.in_(select(SettledElection.vote_id))
     statement = (
         select_votes()
-        .with_only_columns(Vote, Contest.body_id, ContestOffice.seat_id)
+        .with_only_columns(Vote, Contest.body_id, ContestOffice.seat_id, Contest.seats)
         .join(Contest, Contest.vote_id == Vote.id)
         .outerjoin(ContestOffice, ContestOffice.vote_id == Vote.id)
         .where(AgendaItem.id == item.id, Contest.asked == OptionKind.PERSONS, Vote.opens_at.is_(None))
         .where(or_(Vote.withdrawn_at.is_(None), is_settled))
     )
     return [PreparedElection(*row) for row in db.session.execute(statement)]
+
+
+def count_announced_seats(prepared: Sequence[PreparedElection], body_id: int) -> int:
+    """Return how many of the body's ordinary seats these elections are to fill."""
+    return sum(each.seats for each in prepared if each.body_id == body_id and each.office_id is None)
 
 
 def list_candidates(prepared: Sequence[PreparedElection]) -> dict[PreparedElection, list[ContestOption]]:

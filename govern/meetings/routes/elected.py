@@ -11,7 +11,7 @@ from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.actions.document import store_notes
 from govern.meetings.actions.elected import ElectionDraft, Newcomer, add_election, edit_election
-from govern.meetings.forms.elected import make_election_form
+from govern.meetings.forms.elected import NewSeats, make_election_form
 from govern.meetings.models import AgendaItem, ItemDecision, MinutedSeat
 from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.decided import get_decided
@@ -21,6 +21,7 @@ from govern.meetings.queries.document import get_notes
 from govern.meetings.queries.elected import (
     NOBODY_UNELECTED,
     PreparedElection,
+    count_announced_seats,
     describe_handover,
     further_words_of,
     list_bodies_to_elect,
@@ -35,12 +36,15 @@ from govern.meetings.routes.decided import back_from_decided, may_edit_decided
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.marks import ParagraphMark
 from govern.meetings.rules.minutes import check_unapproved
+from govern.people.bodies.forms.board import MOST_ROWS
 from govern.people.bodies.models import Body
-from govern.people.bodies.queries import get_seat, list_seat_lines
+from govern.people.bodies.queries import SeatLine, get_seat, list_seat_lines
+from govern.people.bodies.rules import ORDINARY_OFFICE, USUAL_OFFICES, may_change_bodies
 from govern.people.members.rules.periods import last_day
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.elections.models import ContestOption
+from govern.voting.elections.rules.seats import count_seats_to_add
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, flash_message
 from govern.web.pages import page
@@ -131,7 +135,9 @@ def _answer(  # noqa: PLR0913 - what the three ways to this form bring with them
     candidates = {each: options for each, options in list_candidates(prepared).items() if each.body_id == body.id}
     chosen = {f"seat{row.seat_id}": row.user_id for row in rows} or _propose_sole_candidates(candidates, people)
     newcomers = [Newcomer(each.label, each.email) for options in candidates.values() for each in options if each.email]
-    form_class = make_election_form(list_seat_lines(body.id, today_here()), people, newcomers)
+    lines = list_seat_lines(body.id, today_here())
+    new_seats = _plan_new_seats(body, lines, prepared) if may_change_bodies(actor()) else None
+    form_class = make_election_form(lines, people, newcomers, new_seats)
     form = editing(form_class, **values, **term, **chosen)
     back = url_for(".minutes", meeting_id=meeting.id, _anchor=f"item-{item.id}")
     if mark is not None:
@@ -164,6 +170,15 @@ def _answer(  # noqa: PLR0913 - what the three ways to this form bring with them
         back=back,
         may_weigh=rule.counting == "weight",
     )
+
+
+def _plan_new_seats(body: Body, lines: Sequence[SeatLine], prepared: Sequence[PreparedElection]) -> NewSeats:
+    """Expect the announced seats that the body lacks or, if it has none and none were announced, the usual ones."""
+    missing = count_seats_to_add(count_announced_seats(prepared, body.id), [line.facts for line in lines])
+    expected: list[str] = [ORDINARY_OFFICE] * min(missing, MOST_ROWS)
+    if not lines and not expected:
+        expected = list(USUAL_OFFICES)
+    return NewSeats(body, expected, has_chair=any(line.facts.is_chair for line in lines))
 
 
 def _propose_sole_candidates(
@@ -202,7 +217,7 @@ def _warn_of_unsettled(prepared: Sequence[PreparedElection], body: Body) -> None
 def _choose_body(bodies: Sequence[Body], likely_ids: Sequence[int | None]) -> Body:
     """Return the body that the address names, or else the likeliest."""
     if not bodies:
-        raise RuleBrokenError(_("First add the governing body and its seats on the “Board and committees” page."))
+        raise RuleBrokenError(_("First add the governing body on the “Board and committees” page."))
     by_id: dict[int | None, Body] = {body.id: body for body in bodies}
     if "body" not in request.args:
         return next((by_id[key] for key in likely_ids if key in by_id), bodies[0])

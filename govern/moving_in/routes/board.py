@@ -6,14 +6,13 @@ from flask import request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.kernel import messages
 from govern.moving_in.routes.blueprint import bp
 from govern.people.accounts.actions.succession import find_vacancy
 from govern.people.bodies.actions.board import fill_board
 from govern.people.bodies.forms.board import BoardForm, propose_row
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import find_board, list_seats, list_vacant_seats
-from govern.people.bodies.rules import may_change_bodies
+from govern.people.bodies.rules import ORDINARY_OFFICE, USUAL_OFFICES, may_change_bodies
 from govern.people.members.queries.contacts import list_known_people
 from govern.services.cluster.queries import in_cluster_language
 from govern.services.cluster.routes.setting_up import to_next_step
@@ -21,14 +20,6 @@ from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
 
-ORDINARY_OFFICE = messages.gettext("Board member")
-USUAL_OFFICES = (
-    messages.gettext("President"),
-    messages.gettext("Vice-president"),
-    messages.gettext("Secretary"),
-    messages.gettext("Treasurer"),
-    ORDINARY_OFFICE,
-)
 FURTHER_ROWS = 3
 
 

@@ -19,7 +19,16 @@ from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.accounts.queries.validity import in_office_on, is_term, last_instant_of, lost_by, stands_on
 from govern.people.accounts.rules.names import seat_label
 from govern.people.bodies.models import IS_BOARD, Body, Seat, SeatRequest, SeatVersion
-from govern.people.bodies.rules import ABOLISHED_SEAT, RENEWABLE_FOR, SOON, BodyKind, SeatFacts, SeatKind, propose_facts
+from govern.people.bodies.rules import (
+    ABOLISHED_SEAT,
+    ORDINARY_SEAT,
+    RENEWABLE_FOR,
+    SOON,
+    BodyKind,
+    SeatFacts,
+    SeatKind,
+    propose_facts,
+)
 from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here
 
@@ -74,6 +83,10 @@ def list_vacant_seats(body_id: int) -> list[Seat]:
     holders = list_seat_holders([seat.id for seat in seats], today_here(), coming=True)
     held_ids = {appointment.seat_id for appointment, _user in holders}
     return [seat for seat in seats if seat.id not in held_ids]
+
+
+def count_ordinary_seats(body_id: int) -> int:
+    return sum(seat.facts == ORDINARY_SEAT for seat in list_seats(body_id))
 
 
 def list_all_seats() -> Sequence[Seat]:

@@ -63,6 +63,14 @@ class SeatFacts(NamedTuple):
 
 ABOLISHED_SEAT = SeatFacts(SeatKind.ORDINARY, votes=False, abolished=True)
 ORDINARY_SEAT = SeatFacts(SeatKind.ORDINARY, votes=True)
+ORDINARY_OFFICE = _("Board member")
+USUAL_OFFICES: dict[str, SeatKind] = {
+    _("President"): SeatKind.CHAIR,
+    _("Vice-president"): SeatKind.OFFICE,
+    _("Secretary"): SeatKind.OFFICE,
+    _("Treasurer"): SeatKind.OFFICE,
+    ORDINARY_OFFICE: SeatKind.ORDINARY,
+}
 
 
 def propose_facts(label: str, *, has_chair: bool) -> SeatFacts:

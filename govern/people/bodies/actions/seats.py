@@ -19,7 +19,7 @@ from govern.people.members.models import College, Member
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules.periods import last_day
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.services.deletions.actions import delete_unused
 from govern.services.deletions.queries import Deletion
 
@@ -130,6 +130,23 @@ def add_seat(  # noqa: PLR0913 - the fields of a seat
     return seat
 
 
+def add_elected_seat(actor: Actor, body: Body, office: str = rules.ORDINARY_OFFICE) -> Seat:
+    """Add a seat that an election fills: an ordinary one, or one of the ``USUAL_OFFICES``."""
+    kind = rules.USUAL_OFFICES[office]
+    position = rules.free_number({seat.position for seat in queries.list_seats(body.id)})
+    label = office
+    if kind is rules.SeatKind.ORDINARY and body.kind is not rules.BodyKind.BOARD:
+        label = _("Seat %(number)s", number=position)
+    return add_seat(
+        actor,
+        body,
+        position=position,
+        label=in_cluster_language(label),
+        is_chair=kind is rules.SeatKind.CHAIR,
+        is_office=kind is rules.SeatKind.OFFICE,
+    )
+
+
 def change_seat(actor: Actor, seat: Seat, *, label: str, member: Member | None, college: College | None) -> None:
     """Change a seat's name, and whom it belongs to from now on. Rolls that were frozen keep what they say."""
     if member is not None and member.id != seat.member_id:
@@ -153,6 +170,12 @@ def delete_seat(actor: Actor, seat: Seat) -> None:
     mails.tell_chair(actor, seat, _("Seat deleted"))
     delete_unused(deletion_of_seat(seat))
     record(actor, "seat.removed", "seat", seat.id, before={"label": seat.label})
+
+
+def delete_untouched_seats(actor: Actor, seat_ids: Collection[int]) -> None:
+    """Delete those of these seats to which nothing refers, and keep the others."""
+    for seat_id in sorted(set(seat_ids) - find_referred(Seat, seat_ids)):
+        delete_seat(actor, queries.get_seat(seat_id))
 
 
 def remove_unused_seats(actor: Actor, seat_ids: Collection[int]) -> None:

@@ -16,8 +16,9 @@ from govern.people.accounts.queries.mailboxes import find_person, is_usable_addr
 from govern.people.accounts.queries.people import get_appointment_label
 from govern.people.accounts.queries.questions import has_accepted_nothing
 from govern.people.accounts.rules.appointments import Awaits, Ending
+from govern.people.bodies.actions.seats import add_elected_seat
 from govern.people.bodies.models import Seat
-from govern.people.bodies.queries import get_body_by_id
+from govern.people.bodies.queries import count_ordinary_seats, get_body_by_id
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.elections.actions.handover import (
@@ -30,8 +31,17 @@ from govern.voting.elections.actions.handover import (
 )
 from govern.voting.elections.models import ContestOption, Seating
 from govern.voting.elections.queries.contests import ContestDetail, get_contest
-from govern.voting.elections.queries.seats import Place, find_account, is_given_by, list_given, plan_place, plan_seats
+from govern.voting.elections.queries.seats import (
+    Place,
+    elected_of,
+    find_account,
+    is_given_by,
+    list_given,
+    plan_place,
+    plan_seats,
+)
 from govern.voting.elections.queries.tenures import get_bench
+from govern.voting.elections.rules.freezing import particulars_of
 from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.votes import lock_vote
 
@@ -42,6 +52,9 @@ def seat_winners(actor: Actor, decision: Decision) -> None:
     It refuses nothing, because a result must be declared whatever has become of the seats.
     """
     detail = lock_body(decision)
+    # Once somebody has declined, this only seats whoever moves up.
+    if elected_of(decision, detail) and not detail.declined:
+        _add_announced_seats(actor, detail)
     for place in plan_seats(decision, detail, today_here()):
         _seating_of(place.option)
         account = find_account(place.option)
@@ -50,6 +63,17 @@ def seat_winners(actor: Actor, decision: Decision) -> None:
             continue
         with suppress(RuleBrokenError), db.session.begin_nested():
             _seat(actor, decision, place)
+
+
+def _add_announced_seats(actor: Actor, detail: ContestDetail) -> None:
+    """Add the seats that the ballot said it would add, as far as the body still lacks them."""
+    announced = particulars_of(detail.frozen).get("new_seats", 0)
+    if not announced:
+        return
+    body = get_body_by_id(detail.contest.body_id or 0)
+    lacking = detail.contest.seats - count_ordinary_seats(body.id)
+    for _seat_number in range(min(announced, lacking)):
+        add_elected_seat(actor, body)
 
 
 def seat_elected(actor: Actor, decision: Decision, *, on: date) -> list[Place]:

@@ -12,7 +12,8 @@ from govern.extensions import db
 from govern.kernel.errors import NotFoundError
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.validity import valid_on
-from govern.people.bodies.queries import get_body_by_id, get_seat
+from govern.people.bodies.queries import get_body_by_id, get_seat, list_seats
+from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.rules.terms import Terms
@@ -29,6 +30,7 @@ from govern.voting.elections.rules.freezing import (
     paper_of,
     tighten_limits,
 )
+from govern.voting.elections.rules.seats import count_seats_to_add
 from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.rules.ballots import BallotPaper
@@ -229,11 +231,22 @@ def list_particulars(detail: ContestDetail) -> Particulars:
             organisations.setdefault(labels[user_id], []).append(name)
     body = get_body_by_id(body_id).name if body_id else ""
     office = get_seat(detail.office_id).label if detail.office_id else ""
-    return {
+    particulars: dict[str, Any] = {
         "body": body,
         "office": office.removeprefix(f"{body}: "),
         "organisations": {label: "; ".join(sorted(names)) for label, names in organisations.items()},
     }
+    if missing := count_missing_seats(detail):
+        particulars["new_seats"] = missing
+    return particulars
+
+
+def count_missing_seats(detail: ContestDetail) -> int:
+    """Return how many seats the election would add to its body as that is today."""
+    body_id = detail.contest.body_id
+    if body_id is None or detail.office_id is not None or get_body_by_id(body_id).kind is BodyKind.ASSEMBLY:
+        return 0
+    return count_seats_to_add(detail.contest.seats, [seat.facts for seat in list_seats(body_id)])
 
 
 def list_undecided(body_id: int) -> Sequence[Row[int, str]]:

@@ -14,12 +14,13 @@ from govern.people.bodies.queries import get_body_by_id
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.rules.choices import ELECTIONS
 from govern.voting.bylaws.rules.terms import reserved_words
-from govern.voting.elections.queries.contests import ContestDetail
+from govern.voting.elections.queries.contests import ContestDetail, count_missing_seats
 from govern.voting.elections.queries.tenures import Bench, get_bench
 from govern.voting.elections.rules.certificates import (
     conditions_words,
     limits_words,
     method_words,
+    new_seats_words,
     office_words,
     places_words,
 )
@@ -174,7 +175,12 @@ def _ordinary_words(bench: Bench, detail: ContestDetail) -> list[str]:
     sentences = []
     if free:
         sentences.append(_("Seats to be filled: %(seats)s.", seats=", ".join(seat.label for seat in free)))
-    if len(free) < detail.contest.seats:
+    if detail.contest.frozen:
+        # The rules beside the ballot name these.
+        new_seats = particulars_of(detail.frozen).get("new_seats", 0)
+    elif new_seats := count_missing_seats(detail):
+        sentences.append(str(new_seats_words(new_seats)))
+    if len(free) + new_seats < detail.contest.seats:
         sentences.append(
             _(
                 "Not enough ordinary seats are becoming vacant. Anybody who is elected but has no seat will have "

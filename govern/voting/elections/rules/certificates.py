@@ -32,9 +32,18 @@ def office_words(particulars: Particulars) -> list[Message]:
     """Return the sentence that says which office or whose seats an election fills, if it fills any."""
     if particulars.get("office"):
         return [_("Office to fill: %(office)s (%(body)s).", office=particulars["office"], body=particulars["body"])]
-    if particulars.get("body"):
-        return [_("Those who are elected get a seat in this body: %(body)s.", body=particulars["body"])]
-    return []
+    if not particulars.get("body"):
+        return []
+    sentences = [_("Those who are elected get a seat in this body: %(body)s.", body=particulars["body"])]
+    if particulars.get("new_seats"):
+        sentences.append(new_seats_words(particulars["new_seats"]))
+    return sentences
+
+
+def new_seats_words(number: int) -> Message:
+    return ngettext(
+        "This election adds %(num)s seat to the body.", "This election adds %(num)s seats to the body.", number
+    )
 
 
 def method_words(frozen: Frozen) -> tuple[Message, Message]:
