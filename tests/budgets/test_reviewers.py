@@ -16,7 +16,7 @@ from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.discussion.queries.forum import get_forum
 from govern.voting.votes.actions.preparing import announce_vote
-from tests.support import factories, online
+from tests.support import factories, online, paper
 from tests.support.budgets import form_of, no_other_grants, sent_back
 from tests.support.mailbox import Mailbox
 from tests.support.pages import figures_in, notices, refusal, text_in, to_do
@@ -132,7 +132,7 @@ def test_the_liaison_is_consulted_and_asked_and_the_grant_stays_one_for_running_
     with online.on(19):
         box.one("review-started", to=small.liaison.email).says("Fairs", "Office")
         [review] = [address for address in to_do(small.liaison.client().get("/")) if address.startswith("/reviews/")]
-        assert "22,000.00" in small.liaison.client().get(review).text
+        assert "the income “Ministry grant”: MXN 22,000.00" in text_in(small.liaison.client().get(review), "in-short")
         lines = list_lines(2027, today_here())
         assert [(line.is_free, line.own_minor, line.shares) for line in lines] == [
             (False, 30_000_00, {}),
@@ -150,6 +150,14 @@ def test_the_liaison_is_consulted_and_asked_and_the_grant_stays_one_for_running_
         assert office.post(DRAFT, data=MultiDict(fields)).status_code == 303
         assert shares() == [{small.ministry_id: 0}], "a change has only the changed line, and is reviewed too"
     assert set(db.session.scalars(select(Review.minor))) == {0}
+
+
+def test_a_budget_that_was_adopted_on_paper_is_reviewed_too(small, office):
+    online.adopt_rule(small)
+    sent_back(office, pasted(office, "Ministry grant"))
+    taken = {"body": small.assembly_id, "decided_on": today_here().isoformat(), "minutes": b"It was adopted."}
+    paper.record(office, small.chair.client(), kind="budget", draft=find_draft(2027).id, **taken)
+    Mailbox().one("review-started", to=small.liaison.email).says("Fairs", "Office")
 
 
 def test_an_amended_line_keeps_its_reviewer(small, office):

@@ -74,10 +74,10 @@ def test_the_departments_that_will_review_are_named_before_the_vote_opens(lite_a
     ]
     staff = sign_in(lite_app, house, "staff")
     reviewed, alone, unruled = (staff.post(f"/votes/{key}/check", data=CLOSES).text for key in votes)
-    assert names in reviewed
+    assert names in text_in(reviewed, "confirm")
     assert "15 days" in text_in(reviewed, "more")
     for told in (alone, unruled):
-        assert names not in told
+        assert names not in text_in(told, "confirm")
         assert "15 days" not in text_in(told, "more")
 
 

@@ -1,4 +1,4 @@
-"""Grants in a budget's income whose department would not review it."""
+"""Grants in a budget's income: why their department reviews it, or what to do where it would not."""
 
 from collections.abc import Sequence
 
@@ -7,12 +7,35 @@ from govern.budgets.queries.motions import year_of
 from govern.budgets.queries.plans import list_planned, overlaid
 from govern.budgets.rules.income import Income, split_income
 from govern.budgets.rules.reviewers import list_general_funders, list_rows_of_unknown_ministries, list_without_share
+from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.models import Department
-from govern.services.cluster.queries import get_cluster, list_payers, today_here
+from govern.services.cluster.queries import get_cluster, get_department_by_id, list_payers, today_here
 from govern.voting.votes.models import Motion
+from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.subjects import SubjectDraft
+
+
+def _find_income(motion: Motion) -> Income | None:
+    return split_income(motion.text, get_cluster().currency).income or find_adopted_income(year_of(motion))
+
+
+def say_general_grant(motion_id: int, department_id: int) -> list[str]:
+    """Tell a department that reviews lines without a share of them which rows of income are the reason."""
+    income = _find_income(get_motion(motion_id))
+    if income is None:
+        return []
+    code = get_department_by_id(department_id).code
+    return [
+        _(
+            "The department reviews these lines because its grant is in the income “%(row)s”: %(amount)s.",
+            row=source.name or _("Expected income"),
+            amount=Money(source.minor, get_cluster().currency),
+        )
+        for source in income.sources
+        if code in source.payers
+    ]
 
 
 def say_unknown_ministries(income: Income | None, payers: Sequence[Department]) -> list[str]:
@@ -32,7 +55,7 @@ def say_unreviewed_grants(motion: Motion, subjects: Sequence[SubjectDraft]) -> l
     if not lines:
         return []
     year = year_of(motion)
-    income = split_income(motion.text, get_cluster().currency).income or find_adopted_income(year)
+    income = _find_income(motion)
     if income is None or not income.may_hold_grants:
         return []
     payers = list_payers(ended=True)

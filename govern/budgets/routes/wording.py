@@ -19,6 +19,7 @@ from govern.budgets.queries.limits import list_limits, measure_reviewed
 from govern.budgets.queries.motions import find_budget, find_editable, find_standing, lines_of, list_codes, year_of
 from govern.budgets.queries.objections import list_objections
 from govern.budgets.queries.plans import BudgetLine, list_later_numbers, overlaid, paid_of, read_years
+from govern.budgets.queries.reviewers import say_general_grant
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.rules import marks
 from govern.budgets.rules.groups import group_lines, split_title
@@ -521,7 +522,7 @@ NOTATION = Notation(
 
 
 def describe_limits(review: Correspondence) -> list[tuple[str, str]]:
-    """Return (tone, sentence) for a reviewing department: whether a line is cut below its use, and its limits."""
+    """Return (tone, sentence) for a reviewing department: its grant, any line cut below its use, its limits."""
     budget = find_budget(review.first.vote_id)
     if budget is None:
         return []
@@ -529,6 +530,8 @@ def describe_limits(review: Correspondence) -> list[tuple[str, str]]:
     earlier_lines = read_years({budget.year}, today_here(), reviewed=False, before=budget.motion_id)[budget.year]
     plan = {earlier.code: earlier for earlier in earlier_lines}
     remarks = []
+    if not review.minor:
+        remarks += [("ok", sentence) for sentence in say_general_grant(budget.motion_id, review.department_id)]
     cut_codes = _find_cut_below_use(budget.year, decided, plan)
     is_too_low = _("This amount is less than what has already been spent or committed.")
     for line in review.lines:
