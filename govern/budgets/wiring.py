@@ -4,9 +4,9 @@ from flask import Flask, url_for
 from flask_babel import gettext as _
 from sqlalchemy import exists
 
+from govern.budgets.actions.adoption import BUDGET
 from govern.budgets.actions.costs import assign_cost, follow_entry, hand_over_proofs
-from govern.budgets.actions.drafts import enter_lines, keep_year
-from govern.budgets.actions.on_paper import BUDGET_DRAFT
+from govern.budgets.actions.drafts import keep_year
 from govern.budgets.models import Budget, Limit
 from govern.budgets.pending import INCOME_TO_CHECK, list_pending_items
 from govern.budgets.queries import spending
@@ -15,7 +15,6 @@ from govern.budgets.queries.grants import list_grant_figures, list_shared_grants
 from govern.budgets.queries.income import find_income_faults
 from govern.budgets.queries.invariants import check_spending
 from govern.budgets.queries.limits import check_opening, check_subjects
-from govern.budgets.queries.motions import list_drafts_without_vote
 from govern.budgets.queries.objections import list_replacements
 from govern.budgets.queries.plans import list_planned
 from govern.budgets.queries.reviewers import say_unreviewed_grants
@@ -25,7 +24,6 @@ from govern.budgets.routes.wording import NOTATION, describe_limits, find_object
 from govern.budgets.rules.access import may_manage_budgets, may_read_budgets
 from govern.finance.ledger.signals import Uses, cost_uses, entry_replaced, shared_grants
 from govern.overview.signals import budget_costs, budget_lines, budget_spending, grant_figures, grant_summary
-from govern.paper_decisions.signals import draft_kinds
 from govern.pending import pending_items, rare_items
 from govern.reviews.signals import budget_years, replacements, share_limits, years_with_shares
 from govern.services.attachments.signals import holders
@@ -36,17 +34,15 @@ from govern.services.cluster.signals import extra_data
 from govern.tasks.signals import line_titles
 from govern.voting.votes.routes.page_parts import DraftLink
 from govern.voting.votes.signals import (
-    WaitingDraft,
     advised,
     before_notice,
     before_opening,
     before_settling,
     draft_links,
+    matter_kinds,
     notations,
     objection_editor,
-    settled,
     unreviewed_grants,
-    waiting_drafts,
 )
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
@@ -55,11 +51,6 @@ from govern.web.signals import nav_entries
 def _link_to_draft() -> DraftLink:
     # That page offers the years that can be drafted, and shows any draft or vote that exists already.
     return DraftLink(_("Vote on a budget"), url_for("budgets.index"), "coins", Extra.BUDGETS)
-
-
-def _list_waiting_drafts() -> list[WaitingDraft]:
-    drafts = list_drafts_without_vote()
-    return [WaitingDraft(title, url_for("budgets.draft", year=year), "budget") for year, title in drafts]
 
 
 def register(app: Flask) -> None:
@@ -80,10 +71,8 @@ def register(app: Flask) -> None:
     before_opening.connect(app, check_opening)
     unreviewed_grants.connect(app, say_unreviewed_grants)
     advised.connect(app, keep_year)
-    settled.connect(app, enter_lines)
-    draft_kinds.fill(app, {"budget": BUDGET_DRAFT})
+    matter_kinds.fill(app, {"budget": BUDGET})
     draft_links.connect(app, _link_to_draft)
-    waiting_drafts.connect(app, _list_waiting_drafts)
     notations.fill(app, {"budgets": NOTATION})
     objection_editor.fill(app, find_objection_editor)
     share_limits.connect(app, describe_limits)

@@ -29,7 +29,8 @@ from govern.people.interests.rules import Counterparty, InterestKind
 from govern.people.members.models import Restriction, StatusChange
 from govern.services.cluster.queries import find_cluster, today_here
 from govern.tariffs.years import add_months
-from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.models import Decision
+from govern.voting.votes.queries.matters import MatterKind, Settlement
 from govern.voting.votes.rules.recusals import Tie
 from govern.voting.votes.rules.subjects import SubjectDraft
 
@@ -169,22 +170,29 @@ def is_exclusion(subjects: Sequence[SubjectDraft]) -> bool:
     return any(_before_assembly(subjects))
 
 
-def follow_decision(decision: Decision, vote: Vote, _profile: object, subjects: Sequence[SubjectDraft]) -> None:
+def _note_exclusion(settlement: Settlement) -> None:
     """Note in a case that the assembly has adopted the exclusion, which the secretariat then carries out."""
-    if decision.outcome != "adopted":
+    if not settlement.decision.takes_effect:
         return
-    for case in _before_assembly(subjects):
+    for case in _before_assembly(settlement.subjects):
         with changing(case):
             case.exclusion = Exclusion.ADOPTED
-            case.vote_id = vote.id
+            case.vote_id = settlement.vote.id
 
 
-def follow_annulment(_actor: Actor, decision: Decision, _reason: str) -> Sequence[str]:
-    """Let the exclusion in a case be proposed again when the assembly's decision on it is annulled.
-
-    Receivers of this signal return sentences on what they did; this one returns none.
-    """
+def _forget_exclusion(_actor: Actor, decision: Decision) -> Sequence[str]:
+    """Let the exclusion in a case be proposed again when the assembly's decision on it is annulled."""
     for case in db.session.scalars(select(Case).where(Case.vote_id == decision.vote_id)).all():
         with changing(case):
             case.exclusion = Exclusion.NONE
     return []
+
+
+# It has no drafts: only its case can propose it, which prepares the vote.
+EXCLUSION = MatterKind(
+    is_about=lambda _vote, subjects: is_exclusion(subjects),
+    carry_out=_note_exclusion,
+    undo=_forget_exclusion,
+    is_personal=True,
+    needs_notice=True,
+)

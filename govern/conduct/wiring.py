@@ -3,10 +3,9 @@
 from flask import Flask
 
 from govern.conduct.handlers import (
+    EXCLUSION,
     follow_address,
-    follow_annulment,
     follow_cases,
-    follow_decision,
     follow_interest,
     follow_member,
     follow_merger,
@@ -30,7 +29,7 @@ from govern.people.members.signals import merger_changed, sanctioned, standing_c
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs
 from govern.standards.signals import edition_cited
-from govern.voting.votes.signals import annulled, fixes_words, needs_count, settled, undeclared_ties
+from govern.voting.votes.signals import fixes_words, matter_kinds, undeclared_ties
 
 
 def register(app: Flask) -> None:
@@ -49,8 +48,6 @@ def register(app: Flask) -> None:
     confidential_holdings.connect(app, list_holdings)
     undeclared_ties.connect(app, tie_accused)
     edition_cited.connect(app, is_cited)
-    settled.connect(app, follow_decision)
-    needs_count.connect(app, is_exclusion)
+    matter_kinds.fill(app, {"exclusion": EXCLUSION})
     fixes_words.connect(app, is_exclusion)
-    annulled.connect(app, follow_annulment)
     rare_items.fill(app, {"case": WAITING_CASES, "case_request": UNANSWERABLE_REQUESTS})

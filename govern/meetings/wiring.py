@@ -8,7 +8,7 @@ from govern.meetings.actions.calendar import INVITED, NOT_AWAITED, invitation, n
 from govern.meetings.actions.calling import keep_hours
 from govern.meetings.actions.conflicts import lift_with_recusal
 from govern.meetings.actions.decided import ask_again, follow_roles
-from govern.meetings.actions.elected import follow_merge, unseat_elected
+from govern.meetings.actions.elected import MINUTED_ELECTION, follow_merge
 from govern.meetings.actions.handovers import follow_handover
 from govern.meetings.actions.invited import ask_whether_coming, follow_appointments, follow_name, follow_register
 from govern.meetings.actions.item_votes import follow_matter, hide_item_from_tasks, note_withdrawal
@@ -60,12 +60,12 @@ from govern.tasks.signals import given_by_mistake, guarded_sources, minuted_line
 from govern.voting.bylaws.rules.purposes import find_named_purpose
 from govern.voting.votes.routes.page_parts import PagePart
 from govern.voting.votes.signals import (
-    annulled,
     before_accepting_amendment,
     before_opening,
     closed_to_others,
     followed,
     item_conflicts,
+    matter_kinds,
     meeting_schedule,
     opening_parts,
     people_here,
@@ -108,7 +108,7 @@ def register(app: Flask) -> None:
     past_corrected.connect(app, follow_corrected_term)
     followed.connect(app, follow_matter)
     withdrawn.connect(app, note_withdrawal)
-    annulled.connect(app, unseat_elected)
+    matter_kinds.fill(app, {"minuted_election": MINUTED_ELECTION})
     before_accepting_amendment.connect(app, check_words_not_called)
     before_opening.connect(app, check_item_allows_vote)
     opening_parts.fill(app, {"competition": PagePart("meetings/sensitive.html", describe_sensitive_words)})

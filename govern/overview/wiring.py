@@ -2,10 +2,15 @@
 
 from flask import Flask
 
-from govern.finance.dues.handlers.decisions import adopt_tariffs, withdraw_tariffs
 from govern.finance.dunning.signals import exclusions_proposed
 from govern.finance.ledger.signals import period_closed
-from govern.overview.handlers.admissions import is_admitted_by_assembly, propose_admission
+from govern.overview.handlers.accounts import ANNUAL_ACCOUNTS, is_on_accounts
+from govern.overview.handlers.admissions import (
+    ADMISSION_OF_MEMBER,
+    is_admitted_by_assembly,
+    propose_admission,
+    release_application,
+)
 from govern.overview.handlers.annulments import end_tasks
 from govern.overview.handlers.closings import keep_accounts
 from govern.overview.handlers.composition import answer_shortfall
@@ -13,6 +18,7 @@ from govern.overview.handlers.exclusions import propose_exclusions
 from govern.overview.handlers.setup import end_inviting_step
 from govern.overview.mails import hold_back_result, list_result_readers, note_result
 from govern.overview.queries.accounts import holds_amounts
+from govern.overview.queries.approvals import find_year_to_approve
 from govern.overview.queries.names import list_names
 from govern.overview.queries.open_objects import open_objects, open_with_tasks, select_meeting_items
 from govern.overview.queries.register_check import check_register
@@ -28,7 +34,6 @@ from govern.overview.routes.setup import find_next_page
 from govern.overview.routes.shelf import SHELF
 from govern.overview.routes.summaries import send_summaries
 from govern.pending import list_rare_items, pending_items
-from govern.people.members.handlers import decide_application, release_application
 from govern.people.members.signals import admission_proposer, assembly_admits, shortfall
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks, object_names, readable_objects
@@ -38,7 +43,15 @@ from govern.services.files.signals import makers
 from govern.services.jobs.signals import daily_jobs
 from govern.tasks.signals import meeting_items, readable_sources, source_links
 from govern.voting.votes.rules.decisions import CERTIFICATE_DOCUMENT
-from govern.voting.votes.signals import advised, annulled, declared, miscounted, result_readers, settled
+from govern.voting.votes.signals import (
+    advised,
+    annulled,
+    declared,
+    fixes_words,
+    matter_kinds,
+    miscounted,
+    result_readers,
+)
 from govern.web.signals import coming_roles, waiting_invitation
 
 
@@ -60,14 +73,15 @@ def register(app: Flask) -> None:
     assembly_admits.fill(app, is_admitted_by_assembly)
     shortfall.connect(app, answer_shortfall)
     exclusions_proposed.connect(app, propose_exclusions)
-    # Dues and members stand below votes, and cannot connect to its signals themselves.
-    settled.connect(app, adopt_tariffs, decide_application)
+    matter_kinds.fill(app, {"admission": ADMISSION_OF_MEMBER, "accounts": ANNUAL_ACCOUNTS})
+    fixes_words.connect(app, is_on_accounts)
+    app.add_template_global(find_year_to_approve)
     advised.connect(app, release_application)
     declared.connect(app, note_result, certificates.fix_certificate)
     kinds.fill(app, {CERTIFICATE_DOCUMENT: certificates.KIND})
     miscounted.connect(app, hold_back_result)
     result_readers.fill(app, list_result_readers)
-    annulled.connect(app, withdraw_tariffs, end_tasks)
+    annulled.connect(app, end_tasks)
     period_closed.connect(app, keep_accounts)
     has_amounts.fill(app, holds_amounts)
     checks.connect(app, check_register, check_search_texts)

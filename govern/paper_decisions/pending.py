@@ -1,4 +1,4 @@
-"""To-do items: a vote on paper that lacks its minutes, and the unconfirmed decisions of a meeting."""
+"""To-do items: a vote on paper that lacks its minutes, unconfirmed decisions, and drafts that no decision has named."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -10,16 +10,20 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.links import Link, link_to
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.access import readable_meetings
 from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.decided import IS_DRAFT
+from govern.meetings.queries.matters import list_waiting_matters
 from govern.meetings.rules.access import may_propose_items
 from govern.meetings.second_person import find_missing_confirmer
-from govern.paper_decisions.queries import LACKS_MINUTES
+from govern.paper_decisions.queries import LACKS_MINUTES, list_last_recorded
 from govern.pending import PendingItem, PendingKind, RareItems
 from govern.voting.bylaws.models import PaperVote
+from govern.voting.bylaws.queries.profiles import list_in_force
 from govern.voting.bylaws.rules.access import may_write_bylaws
+from govern.voting.votes.queries.matters import PREPARED, MatterKey, get_drafts
 
 MISSING_MINUTES = PendingKind(name="paper_minutes", menu_entry="votes", icon="paperclip", action=_("Add the minutes"))
 
@@ -67,3 +71,38 @@ def _list_held_up(meeting: Meeting, link: Link) -> Iterator[PendingItem]:
 
 
 DECISIONS_TO_CONFIRM = RareItems(may_propose_items, exists().where(IS_DRAFT), _list_unconfirmed)
+
+
+PASSED_OVER = PendingKind(
+    name="undecided",
+    menu_entry="votes",
+    icon="hourglass",
+    action=_("View"),
+    headline_for_many=lambda num: ngettext(
+        "%(num)s draft is still waiting for a decision", "%(num)s drafts are still waiting for a decision", num
+    ),
+)
+
+
+def list_passed_over(actor: Actor, today: date) -> Iterator[PendingItem]:
+    """Keep what waits for a body, once a decision of that body has been recorded without naming it."""
+    if not actor.is_staff:
+        return
+    matters = [matter for matter in list_waiting_matters() if matter.made_at is not None]
+    last_recorded = list_last_recorded() if matters else []
+    rules = list_in_force(today) if last_recorded else []
+    for matter in matters:
+        since = [body for body, recorded_at in last_recorded if matter.made_at and recorded_at >= matter.made_at]
+        if any(matter.waits_for(body, rules) for body in since):
+            yield PendingItem(
+                PASSED_OVER,
+                headline=_("Still waiting for a decision: %(title)s", title=matter.title),
+                link=_link_to_matter(matter.key),
+                detail=_("If it was decided at a meeting, choose it under “What did this decide?” in the minutes."),
+            )
+
+
+def _link_to_matter(matter: MatterKey) -> Link:
+    if matter.kind == PREPARED:
+        return link_to("votes.show", vote_id=matter.id)
+    return get_drafts(matter.kind).link(matter.id)

@@ -3,15 +3,15 @@
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import fields
+from datetime import datetime
 
-from sqlalchemy import exists, func, or_, select
+from sqlalchemy import Row, exists, func, or_, select, union_all
 
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.kernel.errors import NotFoundError
+from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.paper_decisions.rules import NewDecision, Numbers
-from govern.paper_decisions.signals import DraftKind, draft_kinds
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.reviews.models import Review
@@ -19,10 +19,25 @@ from govern.services.attachments.models import Attachment
 from govern.tasks.models import Task
 from govern.voting.bylaws.actions.paper_votes import MINUTES
 from govern.voting.bylaws.models import PaperVote
-from govern.voting.votes.models import Decision, Motion, PaperDecision, RegisterAct, Vote
+from govern.voting.votes.models import Decision, Motion, PaperDecision, RegisterAct, Subject, Vote
 from govern.voting.votes.queries.lists import is_outside_body
 from govern.voting.votes.queries.main_document import find_main_paper
+from govern.voting.votes.queries.matters import (
+    PREPARED,
+    Drafts,
+    MatterKey,
+    MatterKind,
+    Wording,
+    check_recordable,
+    get_drafts,
+    list_drafts,
+    list_kinds,
+)
+from govern.voting.votes.queries.subjects import subjects_of
+from govern.voting.votes.queries.votes import get_motion, get_vote
+from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.main_document import document_of
+from govern.voting.votes.signals import matter_kinds
 
 _WAITS = PaperVote.settled_at.is_(None)
 _later = Attachment.__table__.alias()
@@ -42,17 +57,49 @@ def find_entry_document(entry: PaperDecision) -> Attachment | None:
         return None
     if entry.paper_vote.confirmed:
         return find_main_paper(entry.motion_id or 0, entry.text)
-    kind = draft_kinds.find(entry.draft_kind)
-    if kind is None or entry.paper_vote.settled_at is not None:
+    if entry.paper_vote.settled_at is not None:
         return None
-    return kind.find_document(entry.draft_id, entry.text)
+    if entry.draft_kind == PREPARED:
+        vote = db.session.get(Vote, entry.draft_id)
+        return find_main_paper(vote.motion_id, entry.text) if vote else None
+    drafts = _find_drafts(entry)
+    return drafts.find_document(entry.draft_id, entry.text) if drafts else None
 
 
-def get_draft_kind(name: str) -> DraftKind:
-    kind = draft_kinds.find(name)
-    if kind is None:
-        raise NotFoundError
-    return kind
+def _find_drafts(entry: PaperDecision) -> Drafts | None:
+    kind = matter_kinds.find(entry.draft_kind)
+    return kind.drafts if kind else None
+
+
+def describe_matter(matter: MatterKey) -> Wording:
+    """Return the words that a decision on a matter has; refuse one that no longer waits."""
+    if matter.kind != PREPARED:
+        return get_drafts(matter.kind).describe(matter.id)
+    vote = get_vote(matter.id)
+    check_recordable(vote)
+    motion = get_motion(vote.motion_id)
+    return Wording(motion.shown_title, motion.text)
+
+
+def list_kinds_of(matter: MatterKey) -> list[MatterKind]:
+    if matter.kind != PREPARED:
+        return [matter_kinds.get(matter.kind)]
+    vote = get_vote(matter.id)
+    return list_kinds(vote, subjects_of(vote.motion_id))
+
+
+def list_drafts_of(matter: MatterKey) -> list[tuple[Drafts, int]]:
+    if matter.kind != PREPARED:
+        return [(get_drafts(matter.kind), matter.id)]
+    vote = get_vote(matter.id)
+    return list_drafts(vote, subjects_of(vote.motion_id))
+
+
+def is_on_budget(entry: PaperDecision) -> bool:
+    if entry.draft_kind != PREPARED:
+        return entry.draft_kind == "budget"
+    lines = select(Subject.id).join(Vote, Vote.motion_id == Subject.motion_id).where(Subject.kind == BUDGET_LINE)
+    return db.session.scalar(lines.where(Vote.id == entry.draft_id).limit(1)) is not None
 
 
 def get_entry(entry_id: int) -> PaperDecision:
@@ -69,8 +116,8 @@ def list_elected_by(paper_vote: PaperVote) -> frozenset[int]:
     """Return the accounts that confirming a paper vote would put in office."""
     elected: set[int] = set()
     for entry in list_entries(paper_vote):
-        if kind := draft_kinds.find(entry.draft_kind):
-            elected |= kind.list_elected(entry.draft_id)
+        if drafts := _find_drafts(entry):
+            elected |= drafts.list_elected(entry.draft_id)
     return frozenset(elected)
 
 
@@ -88,11 +135,11 @@ def find_waiting_for(kind: str, draft_id: int) -> PaperVote | None:
 def load_numbers() -> Numbers:
     """Return the numbers of the register, and of the entries that wait to go into it."""
     columns = [getattr(PaperDecision, field.name) for field in fields(NewDecision)]
-    # A decision in the minutes that was undone keeps its number, but no longer stands for anything.
-    undone = select(Decision.id).join(Vote).where(Decision.sequence > 0, Vote.annulled_at.is_not(None))
+    # An annulled decision keeps its number, but no longer stands for anything.
+    undone = select(Decision.id).join(Vote).where(Vote.annulled_at.is_not(None))
     is_registered = PaperDecision.decision_id.is_not(None) & PaperDecision.decision_id.not_in(undone)
     entered = select(*columns).join(PaperVote).where(_WAITS | is_registered)
-    counted = select(Decision.number).where(Decision.sequence > 0)
+    counted = select(Decision.number).where((Decision.sequence > 0) | Decision.id.in_(undone.correlate(None)))
     return Numbers([NewDecision(*row) for row in db.session.execute(entered)], db.session.scalars(counted))
 
 
@@ -112,17 +159,29 @@ def find_keeping_body(paper_vote: PaperVote) -> Body | None:
     return db.session.scalar(statement.where(PaperDecision.confidential, Body.kind != BodyKind.ASSEMBLY).limit(1))
 
 
-def find_relied_on(paper_vote: PaperVote) -> str | None:
-    """Return the number of one of its decisions that a review, a task, a later motion or the register refers to."""
-    is_relied_on = or_(
+def find_relied_on(paper_vote: PaperVote, *, to_annul: bool) -> str | None:
+    """Return the number of one of its decisions that a review, a task, a later motion or the register refers to.
+
+    ``to_annul``: the decision is to stay in the register, where its reviews and tasks end with it.
+    """
+    references = [
         exists().where(RegisterAct.decision_id == Decision.id),
         exists().where(RegisterAct.by_id == Decision.id),
-        exists().where(Review.decision_id == Decision.id),
-        exists().where(Task.source_kind == "decision", Task.source_id == Decision.id),
         exists().where(Motion.follows_id == PaperDecision.motion_id),
-    )
+    ]
+    if not to_annul:
+        references.append(exists().where(Task.source_kind == "decision", Task.source_id == Decision.id))
     statement = select(Decision.number).join(PaperDecision).where(PaperDecision.paper_vote_id == paper_vote.id)
-    return db.session.scalar(statement.where(is_relied_on).limit(1))
+    return db.session.scalar(statement.where(or_(*references)).limit(1))
+
+
+def must_stay_in_register(entry: PaperDecision) -> bool:
+    """Return whether undoing annuls the decision: a department was asked, or its matter cannot be a draft again."""
+    if db.session.scalar(select(exists().where(Review.decision_id == entry.decision_id))):
+        return True
+    if not entry.draft_kind:
+        return False
+    return entry.draft_kind == PREPARED or get_drafts(entry.draft_kind).release is None
 
 
 def find_entry_of(kind: str, draft_id: int) -> PaperDecision | None:
@@ -145,3 +204,14 @@ def count_earlier() -> tuple[Counter[str], Counter[str]]:
         recorded[kind] = in_register
         waiting[kind] = unconfirmed
     return recorded, waiting
+
+
+def list_last_recorded() -> Sequence[Row[Body, datetime]]:
+    """Return each body with the time at which its last decision was written, in minutes or on paper."""
+    in_minutes = (
+        select(Meeting.body_id, ItemDecision.written_at).select_from(ItemDecision).join(AgendaItem).join(Meeting)
+    )
+    on_paper = select(PaperDecision.body_id, PaperVote.entered_at).join(PaperVote).where(~PaperVote.earlier)
+    written = union_all(in_minutes, on_paper).subquery()
+    last = select(written.c.body_id, func.max(written.c.written_at).label("at")).group_by(written.c.body_id).subquery()
+    return db.session.execute(select(Body, last.c.at).join(last, last.c.body_id == Body.id)).all()

@@ -98,8 +98,8 @@ class Numbers:
                 minuted.append(number)
         if new.number:
             minuted = [number for number in minuted if number == new.number]
-        elif new.draft_kind != "standard":
-            # The minutes can adopt no other draft without notice, so it is often entered here beside them.
+        elif new.outcome == "elected":
+            # Approved minutes can no longer take an election, so it is entered here beside them.
             return
         if minuted:
             raise InputError(

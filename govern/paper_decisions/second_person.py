@@ -9,7 +9,13 @@ from govern.kernel.actor import STAFF_ROLES, Actor, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.paper_decisions.queries import READY_TO_CONFIRM, list_closed_entries, list_elected_by, list_entries
+from govern.paper_decisions.queries import (
+    READY_TO_CONFIRM,
+    is_on_budget,
+    list_closed_entries,
+    list_elected_by,
+    list_entries,
+)
 from govern.pending import PendingKind
 from govern.people.accounts.queries.signed_in import find_actor
 from govern.second_person import OpenRequest, RequestKind
@@ -59,7 +65,7 @@ def _has_conflict(stand_in: Actor, paper_vote: PaperVote) -> bool:
         if is_election and stand_in.name.casefold() in entry.text.casefold():
             return True
         # An entry holds only words, and does not say which members gain a seat or money by it.
-        if stand_in.members and (is_election or entry.draft_kind == "budget"):
+        if stand_in.members and (is_election or is_on_budget(entry)):
             return True
     return paper_vote.confirmed and _was_recused(stand_in, paper_vote)
 

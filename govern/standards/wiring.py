@@ -1,7 +1,5 @@
 """What this package adds to the application."""
 
-from functools import partial
-
 from flask import Flask, url_for
 from flask_babel import gettext as _
 from sqlalchemy import exists
@@ -9,25 +7,22 @@ from sqlalchemy import exists
 from govern.extensions import db
 from govern.holdings import member_holdings
 from govern.overview.signals import consequences, searches
-from govern.paper_decisions.signals import draft_kinds
 from govern.pending import pending_items, rare_items
 from govern.people.members.signals import roll_changed, standing_changed
 from govern.reviews.signals import changed as review_changed
 from govern.reviews.signals import replacements
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
-from govern.services.cluster.queries import has_data, today_here
+from govern.services.cluster.queries import has_data
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
 from govern.services.jobs.signals import daily_jobs, jobs, slow_jobs
+from govern.standards.actions.adoption import STANDARD
 from govern.standards.actions.announcing import announce, list_told_in_force
 from govern.standards.actions.answers import recount_outdated, recount_soon
-from govern.standards.actions.editions import enter_adopted, put_to_vote
 from govern.standards.actions.evidence import follow_agreements
 from govern.standards.actions.gaps import store_gaps
-from govern.standards.actions.on_paper import EDITION_DRAFT, check_not_overtaken
 from govern.standards.actions.reminders import (
-    follow_annulment,
     follow_register,
     follow_review,
     plan_reminders,
@@ -40,7 +35,7 @@ from govern.standards.mails import say_in_force
 from govern.standards.models import Standard
 from govern.standards.pending import GAPS, list_pending_items
 from govern.standards.queries.documents import EDITION_PLACE, find_edition_paper, is_replaced_by_vote
-from govern.standards.queries.editions import list_courses, list_replaced, list_replacements
+from govern.standards.queries.editions import list_replaced, list_replacements
 from govern.standards.queries.faults import check_editions, find_faults_of_motion
 from govern.standards.queries.laws import CHANGED
 from govern.standards.queries.letters import LETTER_PLACE
@@ -55,19 +50,15 @@ from govern.standards.rules.access import may_manage_standards, may_read_standar
 from govern.tasks.signals import source_links
 from govern.voting.votes.routes.page_parts import DraftLink, PagePart
 from govern.voting.votes.signals import (
-    WaitingDraft,
     act_entered,
-    annulled,
     before_notice,
-    before_opening,
     compared_paper,
     draft_links,
+    matter_kinds,
     notations,
     opening_parts,
     replaced_editions,
-    settled,
     told_in_force,
-    waiting_drafts,
 )
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
@@ -84,17 +75,6 @@ def _link_to_draft() -> DraftLink:
     # A new edition begins on the page of its standard.
     endpoint = "standards.index" if has_data(Extra.STANDARDS) else "standards.new"
     return DraftLink(_("Vote on a standard"), url_for(endpoint), "badge-check", Extra.STANDARDS)
-
-
-def _list_waiting_drafts() -> list[WaitingDraft]:
-    drafts = []
-    for course in list_courses(today_here()):
-        if course.is_draft and course.vote is None:
-            title = f"{course.standard.title} {course.edition.label}"
-            href = url_for("standards.edition", draft_id=course.edition.id)
-            prepare = partial(put_to_vote, standard=course.standard, edition=course.edition)
-            drafts.append(WaitingDraft(title, href, "standard", prepare))
-    return drafts
 
 
 def register(app: Flask) -> None:
@@ -125,21 +105,17 @@ def register(app: Flask) -> None:
     jobs.fill(app, {"standards.tell_board": tell_board})
     standing_changed.connect(app, follow_agreements, store_gaps)
     roll_changed.connect(app, store_gaps, recount_soon)
-    annulled.connect(app, follow_annulment)
     act_entered.connect(app, follow_register)
     review_changed.connect(app, follow_review)
     replacements.connect(app, list_replacements)
     told_in_force.connect(app, list_told_in_force)
     compared_paper.connect(app, is_replaced_by_vote)
     before_notice.connect(app, find_faults_of_motion)
-    before_opening.connect(app, check_not_overtaken)
-    draft_kinds.fill(app, {"standard": EDITION_DRAFT})
+    matter_kinds.fill(app, {"standard": STANDARD})
     draft_links.connect(app, _link_to_draft)
-    waiting_drafts.connect(app, _list_waiting_drafts)
     notations.fill(app, {"standards": NOTATION})
     opening_parts.fill(app, {"standards": PagePart("standards/before_opening.html", describe_before_opening)})
     replaced_editions.fill(app, list_replaced)
-    settled.connect(app, enter_adopted)
     consequences.connect(app, say_in_force)
     holders.fill(app, {"evidence": PAPERS, LETTER_PLACE: SCANS, EDITION_PLACE: EDITION_FILES})
     source_links.fill(app, {CHANGED: lambda _key: url_for("standards.laws"), SOURCE: _link_to_standard})

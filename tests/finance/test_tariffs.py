@@ -3,7 +3,6 @@
 import json
 import re
 from datetime import date
-from types import SimpleNamespace
 
 import lxml.html
 import pytest
@@ -21,8 +20,13 @@ from govern.finance.dues.actions.declarations import (
 )
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.actions.tariffs import adopt_document, put_in_force, save_draft
-from govern.finance.dues.handlers.decisions import adopt_tariffs, withdraw_tariffs
+from govern.finance.dues.actions.tariffs import (
+    adopt_decided,
+    adopt_document,
+    put_in_force,
+    save_draft,
+    withdraw_decided,
+)
 from govern.finance.dues.models import Tariff, TariffRule, UnitDeclaration, WeightBand
 from govern.finance.dues.queries.accounts import list_late, list_standing, standing_of
 from govern.finance.dues.queries.declarations import list_declarable
@@ -68,12 +72,9 @@ def test_a_draft_is_tried_on_everybody_and_put_in_force_by_an_adopted_motion(at_
     assert trial.before_minor == 53_042_00
     # Two start-ups pay in full in their fourth year (1,440 and 1,020 for 600 and 450); all rises by a tenth, caps too.
     assert (trial.after_minor, trial.units_year) == (59_897_20, 2027)
-    subject = SimpleNamespace(kind="tariff", code=str(draft.id))
-    adopt_tariffs(SimpleNamespace(number="2026-020", outcome="rejected"), None, None, [subject])
-    assert draft.tariff_id is None
-    adopt_tariffs(SimpleNamespace(number="2026-021", outcome="adopted"), None, None, [subject])
+    adopt_decided(draft.id, number="2026-021")
     assert db.session.get(Tariff, draft.tariff_id).adopted_by == "2026-021"
-    adopt_tariffs(SimpleNamespace(number="2026-021", outcome="adopted"), None, None, [subject])
+    adopt_decided(draft.id, number="2026-021")
     with pytest.raises(RuleBrokenError, match="closed"):
         put_in_force(STAFF, draft, adopted_by="2026-022")
 
@@ -97,16 +98,15 @@ def test_a_long_draft_names_each_member_on_one_page_and_sums_all_on_each(at_d, c
 
 
 def test_an_annulled_decision_leaves_its_tariff_a_draft_unless_dues_rest_on_it(at_d, cluster):
-    annulled = SimpleNamespace(number="2026-021", outcome="adopted")
     draft = save_draft(STAFF, changed(name="Tariff 2027"), from_year=2027)
-    adopt_tariffs(annulled, None, None, [tariff_subject(draft)])
+    adopt_decided(draft.id, number="2026-021")
     assert find_tariff(2027).name == "Tariff 2027"
-    (told,) = withdraw_tariffs(STAFF, annulled, "A mistake")
+    (told,) = withdraw_decided(STAFF, number="2026-021")
     assert "and is a draft again" in told
     assert (draft.tariff_id, find_tariff(2027).from_year) == (None, 2026)
-    adopt_tariffs(annulled, None, None, [tariff_subject(draft)])
+    adopt_decided(draft.id, number="2026-021")
     open_year(STAFF, 2027)
-    (told,) = withdraw_tariffs(STAFF, annulled, "A mistake")
+    (told,) = withdraw_decided(STAFF, number="2026-021")
     assert "It stays in force until another is adopted" in told
     assert find_tariff(2027).from_year == 2027
 
@@ -123,10 +123,10 @@ def test_a_wrong_tariff_is_replaced_until_dues_rest_on_it(at_d, cluster):
 
 def test_what_a_vote_adopted_is_replaced_by_a_vote_alone(at_d, cluster):
     voted, other = (save_draft(STAFF, changed(name=name), from_year=2027) for name in ("Voted", "Other"))
-    adopt_tariffs(SimpleNamespace(number="2026-021", outcome="adopted"), None, None, [tariff_subject(voted)])
+    adopt_decided(voted.id, number="2026-021")
     with pytest.raises(RuleBrokenError, match=r"by a vote \(2026-021\)\. It can only be replaced by another vote"):
         put_in_force(STAFF, other, adopted_by="2026-021")
-    adopt_tariffs(SimpleNamespace(number="2026-022", outcome="adopted"), None, None, [tariff_subject(other)])
+    adopt_decided(other.id, number="2026-022")
     assert find_tariff(2027).name == "Other"
 
 
@@ -301,12 +301,8 @@ def test_an_adopted_motion_cannot_put_a_table_in_force_that_breaks_the_guard(at_
     heavy = {"bands": [{"below": 4000, "votes": 1}, {"votes": 9}], "category_cap": "1/3"}
     draft.document = changed(votes=heavy)
     db.session.flush()
-    adopt_tariffs(SimpleNamespace(number="2026-020", outcome="adopted"), None, None, [tariff_subject(draft)])
+    adopt_decided(draft.id, number="2026-020")
     assert (draft.tariff_id, db.session.scalar(select(Tariff).where(Tariff.from_year == 2028))) == (None, None)
-
-
-def tariff_subject(draft):
-    return SimpleNamespace(kind="tariff", code=str(draft.id))
 
 
 @pytest.mark.parametrize("kind", [ReliefKind.ZERO, ReliefKind.IN_KIND])

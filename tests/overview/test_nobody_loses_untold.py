@@ -37,7 +37,8 @@ from govern.meetings.actions.minutes import circulate
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.models import Body
-from govern.people.members.actions.applications import conclude, submit_application
+from govern.people.members.actions.admitting import conclude
+from govern.people.members.actions.applications import submit_application
 from govern.people.members.actions.licence_warnings import warn_of_licences
 from govern.people.members.actions.licences import add_licence
 from govern.people.members.actions.restrictions import restrict_vote

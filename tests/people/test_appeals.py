@@ -12,7 +12,8 @@ from govern.kernel.errors import RuleBrokenError
 from govern.people.bodies.actions.bodies import add_body
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
-from govern.people.members.actions.applications import appeal, conclude, propose_appeal, tell_applicant
+from govern.people.members.actions.admitting import conclude, propose_appeal
+from govern.people.members.actions.applications import appeal, tell_applicant
 from govern.people.members.actions.by_laws import set_by_laws
 from govern.people.members.actions.contacts import forget_contacts
 from govern.people.members.actions.status import move_member

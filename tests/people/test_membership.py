@@ -15,7 +15,7 @@ from govern.meetings.models import AgendaItem, Meeting
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import list_representatives
 from govern.people.bodies.rules import BodyKind
-from govern.people.members.actions.applications import conclude
+from govern.people.members.actions.admitting import conclude
 from govern.people.members.actions.by_laws import set_by_laws
 from govern.people.members.actions.classes import assign_class, save_class
 from govern.people.members.actions.composition import add_minimum

@@ -22,7 +22,7 @@ from govern.people.accounts.actions.rescue import ask_rescue, confirm_rescue, re
 from govern.people.bodies.rules import BodyKind
 from govern.people.installation.actions import raise_alarm, try_server
 from govern.people.installation.rules.alarms import Event
-from govern.people.members.actions import applications
+from govern.people.members.actions import admitting, applications
 from govern.people.members.actions.composition import add_minimum
 from govern.people.members.actions.licence_warnings import warn_of_licences
 from govern.people.members.actions.licences import add_licence
@@ -189,7 +189,7 @@ def test_an_application(house):
         return applications.submit_application(SYSTEM, name=name, email=email, link=link, **given)
 
     def decide(application, outcome, *, appeal=False):
-        applications.conclude(SYSTEM, application, outcome=outcome, decision="2026-001", on=TODAY, appeal=appeal)
+        admitting.conclude(SYSTEM, application, outcome=outcome, decision="2026-001", on=TODAY, appeal=appeal)
 
     box = Mailbox()
     application = apply("Bright Arch", NIA)

@@ -10,8 +10,8 @@ WORDS = "We rent the room in Heron Street."
 
 
 def write(client, item_id, *, vote=None, **fields):
-    address = f"/meetings/items/{item_id}/decided" + (f"?vote={vote}" if vote else "")
-    return client.post(address, data={"text": WORDS, "outcome": "unanimous", "replaces": ""} | fields)
+    data = {"matter": f"vote-{vote}" if vote else "none", "text": WORDS, "outcome": "unanimous", "replaces": ""}
+    return client.post(f"/meetings/items/{item_id}/decided", data=data | fields)
 
 
 def offered(client, meeting_id):

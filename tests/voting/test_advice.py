@@ -17,7 +17,8 @@ from govern.overview.mails import tell_results
 from govern.overview.rules.verification.bundle import verify
 from govern.people.accounts.models import Appointment
 from govern.people.bodies.rules import BodyKind
-from govern.people.members.actions.applications import complete, propose
+from govern.people.members.actions.admitting import propose
+from govern.people.members.actions.applications import complete
 from govern.people.members.models import Application
 from govern.reviews.models import Review
 from govern.services.cluster.actions import record_stage

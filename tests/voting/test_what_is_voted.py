@@ -25,7 +25,8 @@ from govern.overview.queries.register import states_on
 from govern.overview.rules.decision_state import DecisionState
 from govern.people.accounts.actions.erasure import confirm_erasure, request_erasure
 from govern.people.bodies.rules import BodyKind
-from govern.people.members.actions.applications import complete, propose
+from govern.people.members.actions.admitting import propose
+from govern.people.members.actions.applications import complete
 from govern.people.members.models import Application, Member
 from govern.services.attachments.models import Attachment
 from govern.services.notifications.models import Mail

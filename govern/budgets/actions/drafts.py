@@ -17,9 +17,9 @@ from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
-from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.motions import REVISED, draft_motion, revise_motion
 from govern.voting.votes.models import Decision, Motion, Vote
+from govern.voting.votes.queries.matters import Settlement
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, get_vote
 from govern.voting.votes.rules.figures import BUDGET_LINE
@@ -78,11 +78,11 @@ def keep_year(_decision: Decision, vote: Vote, subjects: Sequence[SubjectDraft])
         db.session.merge(Budget(motion_id=vote.motion_id, year=year))
 
 
-def enter_lines(decision: Decision, vote: Vote, _profile: RuleProfile, subjects: Sequence[SubjectDraft]) -> None:
+def enter_lines(settlement: Settlement) -> None:
     """Enter a decision on budget lines in the budget of its year, and report a line that it cuts below its use."""
-    codes = {subject.code for subject in subjects if subject.kind == BUDGET_LINE}
-    if not codes:
-        return
+    decision = settlement.decision
+    vote = settlement.vote
+    codes = {subject.code for subject in settlement.subjects if subject.kind == BUDGET_LINE}
     year = year_of(db.session.get_one(Motion, vote.motion_id))
     budget = db.session.merge(Budget(motion_id=vote.motion_id, year=year))
     budget.income_checked = not list_doubted_payers(year)

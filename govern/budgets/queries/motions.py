@@ -29,13 +29,6 @@ def find_draft(year: int) -> Motion | None:
     return db.session.scalars(_latest_motion(year).where(~_OPENED)).first()
 
 
-def list_drafts_without_vote() -> Sequence[Row[int, str]]:
-    """Return year and title of the drafts that were never put to the vote."""
-    has_vote = select(Vote.id).where(Vote.motion_id == Motion.id).exists()
-    statement = select(Budget.year, Motion.title).join(Motion, Motion.id == Budget.motion_id).where(~has_vote)
-    return db.session.execute(statement.order_by(Budget.year)).all()
-
-
 def find_begun(year: int) -> Motion | None:
     """Return the draft of a year's budget or, while nothing is adopted for it, the last motion that was tried."""
     adopted = select(Decision.id).join(Vote).join(Budget, Budget.motion_id == Vote.motion_id)

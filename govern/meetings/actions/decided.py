@@ -22,11 +22,11 @@ from govern.meetings.actions.revisions import withhold_main_document
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting, MinutedSeat, SettledElection
 from govern.meetings.queries.confirmers import list_approval_confirmers, list_waiting_decisions
 from govern.meetings.queries.decided import IS_DRAFT, find_earlier, list_decided, list_replaceable
-from govern.meetings.queries.decided_checks import DecisionChecker, check_settleable, list_offered_rules
+from govern.meetings.queries.decided_checks import DecisionChecker, list_offered_rules
 from govern.meetings.queries.decided_corrections import propose_words
 from govern.meetings.queries.document import list_latest_for
 from govern.meetings.queries.elected import check_majority, list_seats_of
-from govern.meetings.queries.meetings import get_meeting
+from govern.meetings.queries.meetings import day_of_meeting, get_meeting
 from govern.meetings.queries.votes import is_taken, list_votes
 from govern.meetings.rules.document_cues import find_other_count
 from govern.meetings.rules.lifecycle import Outcome, is_running
@@ -37,9 +37,11 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.deletions.actions import retire_keys
 from govern.voting.bylaws.queries.profiles import terms_of
+from govern.voting.votes.actions.matters import bring_before
 from govern.voting.votes.actions.preparing import follow
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.votes import get_motion, lock_vote
+from govern.voting.votes.queries.matters import PREPARED, MatterKey
+from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
 from govern.voting.votes.rules.room import Numbers
 
@@ -50,14 +52,14 @@ MOST_ASKED = 5
 
 @dataclass(frozen=True, slots=True)
 class DecidedDraft:
-    """What the writer says. With ``vote_id`` the words and the rule are those of that prepared vote."""
+    """What the writer says. With a ``matter`` the words and the rule are those of the vote on it."""
 
     result: StatedResult
     text: str = ""
     title: str = ""
     mover: str = ""
     profile_id: int | None = None
-    vote_id: int | None = None
+    matter: MatterKey | None = None
     inquorate: bool = False
     replaces_number: str | None = None
 
@@ -221,13 +223,15 @@ def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: De
         "replaces_number": draft.replaces_number,
         "stated": result.to_text(),
         "inquorate": draft.inquorate,
-        "vote_id": draft.vote_id,
+        "vote_id": None,
     }
-    if draft.vote_id is not None:
-        vote = _take_vote(actor, item, decided, draft.vote_id)
+    if decided.vote is not None and draft.matter != MatterKey(PREPARED, decided.vote.id):
+        release_vote(actor, item, decided.vote)
+    if draft.matter is not None:
+        vote = _take_vote(actor, item, decided, draft.matter)
         motion = get_motion(vote.motion_id)
         words = {"title": motion.shown_title, "text": motion.text, "mover": motion.mover}
-        return columns | words | {"profile_id": vote.profile_id}
+        return columns | words | {"vote_id": vote.id, "profile_id": vote.profile_id}
 
     text = draft.text.replace("\r\n", "\n").strip()
     if not text:
@@ -253,13 +257,12 @@ def _find_standing(item: AgendaItem, number: str | None) -> ItemDecision | None:
     return earlier if earlier and not earlier.annulled_at else None
 
 
-def _take_vote(actor: Actor, item: AgendaItem, decided: ItemDecision, vote_id: int) -> Vote:
+def _take_vote(actor: Actor, item: AgendaItem, decided: ItemDecision, matter: MatterKey) -> Vote:
     """Return the prepared vote that the decision settles, which from now on stands under this item."""
-    vote = lock_vote(vote_id)
-    check_settleable(vote, item.meeting)
-    if db.session.scalar(select(ItemDecision).filter_by(vote_id=vote_id)) not in {None, decided}:
+    vote = bring_before(actor, matter, item.meeting.body, day_of_meeting(item.meeting))
+    if db.session.scalar(select(ItemDecision).filter_by(vote_id=vote.id)) not in {None, decided}:
         raise RuleBrokenError(_("This decision has already been entered."))
-    if vote not in list_votes(item) and is_taken(vote_id):
+    if vote not in list_votes(item) and is_taken(vote.id):
         raise RuleBrokenError(_("This vote belongs to another agenda item. Choose another vote."))
     if item.earlier_vote_id is not None:
         follow(vote, item.earlier_vote_id)

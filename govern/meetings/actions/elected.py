@@ -16,7 +16,7 @@ from govern.meetings.actions.agenda import note_outcome
 from govern.meetings.actions.decided import drop_slate, in_words, lock_draft, remove_leftovers, write_draft
 from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting, MinutedSeat, SettledElection
-from govern.meetings.queries.decided import find_decided, list_decided, pick_replaceable
+from govern.meetings.queries.decided import list_decided, pick_replaceable
 from govern.meetings.queries.decided_checks import choose_election_rule
 from govern.meetings.queries.decided_corrections import propose_words, why_not_correctable
 from govern.meetings.queries.document import list_latest_for
@@ -49,10 +49,12 @@ from govern.voting.elections.actions.slates import seat_slate, unseat_slate
 from govern.voting.elections.queries.slates import check_slate
 from govern.voting.elections.rules.slates import word_election
 from govern.voting.votes.actions.closing import end_undecided
-from govern.voting.votes.models import Decision
+from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.decisions import list_entries_behind
+from govern.voting.votes.queries.matters import MatterKind, Settlement
 from govern.voting.votes.queries.votes import lock_vote
 from govern.voting.votes.rules.minuted import StatedResult
+from govern.voting.votes.rules.subjects import SubjectDraft
 
 
 class Newcomer(NamedTuple):
@@ -231,16 +233,24 @@ def follow_merge(duplicate: User, person: User) -> None:
         row.user_id = person.id
 
 
-def seat_elected(actor: Actor, decided: ItemDecision) -> None:
+def _get_election(decision: Decision) -> ItemDecision:
+    return db.session.scalars(select(ItemDecision).filter_by(decision_id=decision.id)).one()
+
+
+def _is_minuted_election(vote: Vote, _subjects: Sequence[SubjectDraft]) -> bool:
+    decided = db.session.scalar(select(ItemDecision).filter_by(vote_id=vote.id)) if vote.minuted else None
+    return decided is not None and decided.is_election
+
+
+def _seat_elected(settlement: Settlement) -> None:
     """Seat the slate of an election that has just been confirmed, and close the prepared ones that it settles."""
-    if decided.decision is None:
-        raise AssertionError("only a confirmed election seats anybody")
-    number = decided.decision.number
+    decided = _get_election(settlement.decision)
+    number = settlement.decision.number
     for vote_id in db.session.scalars(select(SettledElection.vote_id).filter_by(decided_id=decided.id)).all():
         vote = lock_vote(vote_id)
         if vote.opens_at is None and vote.withdrawn_at is None:
             reason = _("The election was held outside Govern. The result is decision %(number)s.", number=number)
-            end_undecided(actor, vote, in_cluster_language(reason))
+            end_undecided(SYSTEM, vote, in_cluster_language(reason))
     rows = list_seats_of(decided)
     documents = dict.fromkeys(slate_of(rows), in_cluster_language(_("Decision %(number)s", number=number)))
     # The decision gives the seats, whoever confirms it.
@@ -255,13 +265,14 @@ def _end_of(meeting: Meeting) -> datetime:
     return min(meeting.ended_at or meeting.ends_at, clock.now(), last_instant_of(day_of_meeting(meeting)))
 
 
-def unseat_elected(_actor: Actor, decision: Decision, _reason: str) -> Sequence[str]:
+def _unseat_elected(_actor: Actor, decision: Decision) -> Sequence[str]:
     """Take back the seats of a written election that has been undone or annulled, and return a sentence for each."""
-    decided = find_decided(decision.id) if decision.stated else None
-    if decided is None or not decided.is_election:
-        return []
+    decided = _get_election(decision)
     began = [db.session.get_one(Appointment, row.appointment_id) for row in list_seats_of(decided)]
     document = in_cluster_language(_("Decision %(number)s has been annulled.", number=decision.number))
     # Two people undo what was entered wrongly. An election that is annulled took place, and its terms were served.
     by_mistake = any(entry.paper_vote.undo_asked_by_id for entry in list_entries_behind(decision.id))
     return unseat_slate(SYSTEM, began, document=document, by_mistake=by_mistake)
+
+
+MINUTED_ELECTION = MatterKind(is_about=_is_minuted_election, carry_out=_seat_elected, undo=_unseat_elected)

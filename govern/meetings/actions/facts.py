@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -35,7 +35,6 @@ from govern.tasks.actions.tasks import replace_task
 from govern.tasks.models import TaskDraft
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import Terms
-from govern.voting.votes.signals import WaitingDraft
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,8 +50,6 @@ class MarkedEntry:
     draft: DecidedDraft | tuple[Terms, TaskDraft]
     closes_item: bool = False
     replaced_task_id: int | None = None
-    waiting_draft: WaitingDraft | None = None
-    """What the decision is on, if that has no vote yet."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -165,25 +162,13 @@ def _check_words_kept(mark: ParagraphMark, kept_from: Sequence[str]) -> None:
 def _enter(actor: Actor, item: AgendaItem, entry: MarkedEntry) -> None:
     words = "\n".join(entry.mark.paragraphs)
     if isinstance(entry.draft, DecidedDraft):
-        entered = add_decided(actor, item, _with_vote(actor, item, entry.draft, entry.waiting_draft))
+        entered = add_decided(actor, item, entry.draft)
         entered.paragraphs = words
     else:
         terms, draft = entry.draft
         task = assign_task(actor, item, terms, paragraph=words, **draft)
         if entry.replaced_task_id:
             replace_task(actor, get_task(entry.replaced_task_id), task, meeting_at=item.meeting.starts_at)
-
-
-def _with_vote(actor: Actor, item: AgendaItem, decided: DecidedDraft, waiting: WaitingDraft | None) -> DecidedDraft:
-    """Return the decision with a vote on the waiting draft, which is prepared now."""
-    if waiting is None or waiting.prepare is None:
-        return decided
-    vote = waiting.prepare(actor)
-    if vote.body_id != item.meeting.body_id:
-        raise RuleBrokenError(
-            _("Under your voting rules, %(title)s must be adopted by a different body.", title=waiting.title)
-        )
-    return replace(decided, vote_id=vote.id)
 
 
 @contextmanager

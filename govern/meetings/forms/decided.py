@@ -12,6 +12,7 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.decided import DecidedDraft
 from govern.meetings.forms.limits import LONGEST_TEXT, LONGEST_TITLE
+from govern.meetings.forms.matters import MatterForm
 from govern.meetings.models import ItemDecision
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.voting.votes.rules.minuted import STATED_OUTCOMES, StatedOutcome, StatedResult
@@ -41,7 +42,7 @@ class StatedFiguresForm(EditForm):
         return Numbers(self.yes.data, self.no.data or 0, self.abstain.data or 0)
 
 
-class DecidedForm(StatedFiguresForm):
+class DecidedForm(StatedFiguresForm, MatterForm):
     text = TextAreaField(_l("Text of the decision"), [Length(max=LONGEST_TEXT)])
     outcome = RadioField(
         _l("Result"),
@@ -79,7 +80,7 @@ class DecidedForm(StatedFiguresForm):
                 self.replaces.data = UNANSWERED
         self.replaces.choices = choices
 
-    def to_draft(self, vote_id: int | None) -> DecidedDraft:
+    def to_draft(self) -> DecidedDraft:
         figures = self.read_figures()
         result = StatedResult(
             outcome=StatedOutcome(self.outcome.data),
@@ -93,7 +94,7 @@ class DecidedForm(StatedFiguresForm):
             title=text_value(self.title),
             mover=text_value(self.mover),
             profile_id=self.rule.data,
-            vote_id=vote_id,
+            matter=self.chosen_matter,
             replaces_number=self.replaces.data or None,
             inquorate=bool(self.inquorate.data),
         )

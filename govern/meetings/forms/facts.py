@@ -175,5 +175,5 @@ def _to_entry(mark: ParagraphMark, form: MarkedForm) -> MarkedEntry:
     heading = text_value(form.heading)
     if isinstance(form, MarkedDecisionForm):
         closes_item = bool(form.confidential.data)
-        return MarkedEntry(mark, item_id, heading, form.draft, closes_item, waiting_draft=form.waiting_draft)
+        return MarkedEntry(mark, item_id, heading, form.to_draft(), closes_item)
     return MarkedEntry(mark, item_id, heading, (form.terms, form.draft), replaced_task_id=form.replaces.data or None)

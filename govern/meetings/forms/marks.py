@@ -7,37 +7,33 @@ from textwrap import shorten
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from sqlalchemy import Row
 from werkzeug.datastructures import MultiDict
 from wtforms import BooleanField, HiddenField, SelectField, StringField
 from wtforms.validators import Length, Optional
 
 from govern.kernel.texts import fold
-from govern.meetings.actions.decided import DecidedDraft
 from govern.meetings.forms.decided import DecidedForm
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TITLE
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.bylaws import find_rule_for_title
 from govern.meetings.queries.decided_checks import list_offered_rules
+from govern.meetings.queries.matters import list_matters_of
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.open_tasks import list_tasks_of_body
-from govern.meetings.queries.votes import list_motions_to_settle, list_waiting_drafts
 from govern.meetings.rules.document import read_closed_title
 from govern.meetings.rules.document_cues import decision_words, read_task, suggest_decision
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.marks import MarkKind, ParagraphMark, Typed
 from govern.meetings.rules.minutes import without_number
-from govern.people.bodies.rules import BodyKind
 from govern.tasks.forms import GivingForm, Offer, key_of, offer_in_meeting
 from govern.tasks.rules import SECRETARIAT
 from govern.texts.layout import Piece
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries.profiles import purpose_of
-from govern.voting.votes.signals import WaitingDraft
+from govern.voting.votes.queries.matters import MatterKey
 from govern.web.base_form import FlaskForm
 from govern.web.choices import SelectChoice
-from govern.web.forms import Required, text_value
+from govern.web.forms import text_value
 
 LONGEST_PROPOSED_HEADING = 80
 UNDECIDED = -1
@@ -57,18 +53,7 @@ class ItemChoiceForm(FlaskForm):
 
 
 class MarkedDecisionForm(DecidedForm, ItemChoiceForm):
-    vote = SelectField(_l("Link to a draft motion"), [Required()])
-    waiting_drafts: Sequence[WaitingDraft] = ()
-    """Those that ``vote`` offers, each under its address."""
-
-    @property
-    def waiting_draft(self) -> WaitingDraft | None:
-        return next((draft for draft in self.waiting_drafts if draft.href == self.vote.data), None)
-
-    @property
-    def draft(self) -> DecidedDraft:
-        vote_id = int(self.vote.data) if "vote" in self and self.waiting_draft is None else 0
-        return self.to_draft(vote_id or None)
+    """The fields of a marked decision."""
 
 
 class MarkedTaskForm(GivingForm, ItemChoiceForm):
@@ -106,31 +91,8 @@ class MarkForms:
         return list_offered_rules(self.meeting)
 
     @cached_property
-    def _waiting_drafts(self) -> list[WaitingDraft]:
-        """The drafts that this body adopts: the assembly any, another body those for which it has a rule."""
-        drafts = list_waiting_drafts()
-        if self.meeting.body_kind is BodyKind.ASSEMBLY:
-            return drafts
-        purposes = {purpose_of(rule) for rule in self.rules}
-        return [draft for draft in drafts if draft.purpose in purposes]
-
-    @property
-    def _offered_drafts(self) -> list[WaitingDraft]:
-        return [draft for draft in self._waiting_drafts if draft.prepare]
-
-    @property
-    def other_drafts(self) -> list[WaitingDraft]:
-        """Those whose adoption can only be entered on their own page."""
-        return [draft for draft in self._waiting_drafts if not draft.prepare]
-
-    @cached_property
-    def _motions(self) -> Sequence[Row[int, str]]:
-        return list_motions_to_settle(self.meeting)
-
-    @property
-    def _prepared(self) -> list[SelectChoice]:
-        motions = [SelectChoice(str(vote.id), vote.title) for vote in self._motions]
-        return motions + [SelectChoice(draft.href, draft.title) for draft in self._offered_drafts]
+    def _matters(self) -> dict[MatterKey, str]:
+        return {matter.key: matter.title for matter in list_matters_of(self.meeting)}
 
     @cached_property
     def _owners(self) -> Offer:
@@ -151,11 +113,7 @@ class MarkForms:
         title = next((item.title for item in self.items if item.id == form.item.data), form.heading.data or "")
         if not form.rule.data and (meant := find_rule_for_title(title, self.rules)):
             form.rule.data = meant.id
-        if self._prepared:
-            form.vote.choices = [SelectChoice("", _("Choose")), SelectChoice("0", _("No")), *self._prepared]
-            form.waiting_drafts = self._offered_drafts
-        else:
-            del form.vote
+        form.offer_matters(self._matters)
         return form
 
     def for_task(self, prefix: str, typed: MultiDict[str, str]) -> MarkedTaskForm:
@@ -175,7 +133,7 @@ class MarkForms:
         """Return the fields of a new mark, filled with what its paragraph plainly states."""
         if mark.kind == MarkKind.DECISION:
             text, outcome, figures = suggest_decision(decision_words(piece))
-            values = {"text": [text], "outcome": [outcome.value] if outcome else []}
+            values = {"matter": [""], "text": [text], "outcome": [outcome.value] if outcome else []}
             if figures:
                 values |= {name: [str(count)] for name, count in asdict(figures).items()}
             _title, is_closed = read_closed_title(piece.heading)

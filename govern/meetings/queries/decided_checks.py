@@ -4,12 +4,8 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
-from sqlalchemy import ColumnElement, select
-
 from govern.counting.electors import Group
 from govern.counting.rule import Rule
-from govern.extensions import db
-from govern.finance.dues.handlers.decisions import TARIFF
 from govern.kernel import clock
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -39,29 +35,26 @@ from govern.meetings.rules.differences import keeps_old_figure
 from govern.meetings.rules.lifecycle import CAME, Presence, is_running
 from govern.meetings.rules.presence import count_quorums
 from govern.meetings.rules.voting import is_agenda_wording
-from govern.people.members.rules.admission import SUBJECT
 from govern.services.cluster.queries import day_here, find_stage
 from govern.services.cluster.rules.stages import Stage, check_binding
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries.profiles import choose_for, find_draft, get_profile, purpose_of, read_rule, terms_of
+from govern.voting.bylaws.queries.profiles import choose_for, get_profile, purpose_of, read_rule, terms_of
 from govern.voting.bylaws.queries.roll import draw_up_roll
 from govern.voting.bylaws.rules.days import check_notice
 from govern.voting.bylaws.rules.roll import RollLine
 from govern.voting.bylaws.rules.terms import rule_of_call
 from govern.voting.votes import signals
-from govern.voting.votes.models import Decision, Subject, Vote
-from govern.voting.votes.queries.decisions import check_not_older
+from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.documents import list_documents
+from govern.voting.votes.queries.matters import MatterKind, check_recordable, list_drafts, list_kinds
 from govern.voting.votes.queries.proposals import check_proposal
 from govern.voting.votes.queries.recusals import inherit_conflicts, list_proposals, read_item_grounds
-from govern.voting.votes.queries.register import took_effect
 from govern.voting.votes.queries.roll import Opening, holidays_between
 from govern.voting.votes.queries.rule_choice import check_rule
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion
-from govern.voting.votes.queries.wording import check_wording
-from govern.voting.votes.rules.figures import BUDGET_LINE
-from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState, state_of
+from govern.voting.votes.queries.wording import check_document
+from govern.voting.votes.rules.lifecycle import Room
 from govern.voting.votes.rules.minuted import (
     Shortfall,
     StatedOutcome,
@@ -71,10 +64,9 @@ from govern.voting.votes.rules.minuted import (
 )
 from govern.voting.votes.rules.recusals import Holder, settle_recusals
 from govern.voting.votes.rules.room import is_second_call, why_not_in_room
-from govern.voting.votes.rules.subjects import SubjectDraft, check_confidential
+from govern.voting.votes.rules.subjects import check_confidential
 
 BINDING_PURPOSES = frozenset({"statutes", "budget", "standard"})
-BINDING_SUBJECTS = frozenset({TARIFF, BUDGET_LINE, "standard"})
 COUNTED_PURPOSES = frozenset({"election", "admission", "sanction"})
 
 
@@ -93,6 +85,8 @@ class CheckedDecision:
     correction: DecisionCorrection | None
     """Set if it is to replace a decision that stands."""
     turnout: Turnout
+    kinds: Sequence[MatterKind]
+    """What it is about, beyond its words."""
 
     @property
     def voters(self) -> Sequence[Group]:
@@ -176,7 +170,8 @@ class DecisionChecker:
         barred = self._list_barred_substitutes(profile, matters, of_item)
         turnout = self._count_turnout(roll, conflicts, terms.proxies, barred)
         correction = self._corrections.get(decided.id) if decided.replaces_number else None
-        binds_members = _binds_members(vote, profile)
+        kinds = list_kinds(vote, subjects_of(vote.motion_id)) if vote and not decided.is_election else []
+        binds_members = purpose_of(profile) in BINDING_PURPOSES or any(kind.binds_members for kind in kinds)
         shortfalls = [
             self._judge_notice(decided, profile, binds_members=binds_members),
             self._judge_quorum(decided, rule, turnout.voters),
@@ -192,7 +187,9 @@ class DecisionChecker:
             second_call_unannounced=on_second_call and self.meeting.second_call_unannounced,
         )
         confidential = decided.item.confidential or any(each.confidential for each in item_votes)
-        return CheckedDecision(decided, profile, rule, roll, conflicts, result, confidential, correction, turnout)
+        return CheckedDecision(
+            decided, profile, rule, roll, conflicts, result, confidential, correction, turnout, kinds
+        )
 
     def _list_barred_substitutes(
         self, profile: RuleProfile, matters: Sequence[int], of_item: Mapping[Holder, str]
@@ -255,18 +252,17 @@ class DecisionChecker:
             return Shortfall.NOTICE
         shortfall = self._judge_days(decided, profile, binds_members=binds_members)
         # A late request for comments does not show that the meeting itself was called late.
-        if shortfall and self._needs_no_notice_in_govern(decided, profile):
+        if shortfall and self._is_notice_kept_elsewhere(decided, profile):
             return Shortfall.NOTICE_UNKNOWN
         return shortfall
 
-    def _needs_no_notice_in_govern(self, decided: ItemDecision, profile: RuleProfile) -> bool:
-        """Return whether it adopts a standard at a meeting that was called outside Govern.
+    def _is_notice_kept_elsewhere(self, decided: ItemDecision, profile: RuleProfile) -> bool:
+        """Return whether a prepared motion was decided at a meeting of whose notice Govern has no record.
 
-        That could be recorded as a decision on paper as well. But comments, where a rule asks for them, are made here.
+        Comments, where a rule asks for them, are made in Govern.
         """
-        if not self.meeting.recorded or decided.vote is None or terms_of(profile).consultation_days:
-            return False
-        return {subject.kind for subject in subjects_of(decided.vote.motion_id)} == {"standard"}
+        is_unknown = self.meeting.recorded and self.meeting.posted_on is None
+        return is_unknown and decided.vote is not None and not terms_of(profile).consultation_days
 
     def _judge_days(self, decided: ItemDecision, profile: RuleProfile, *, binds_members: bool) -> Shortfall | None:
         meeting = self.meeting
@@ -278,11 +274,17 @@ class DecisionChecker:
         # For ordinary business it is enough that the agenda named the matter. Otherwise the words must have gone out.
         terms = terms_of(profile)
         announced_at = called_at
-        if decided.vote and (decided.vote.announced_at or decided.vote.lapsed_notice_at or binds_members):
-            announced_at = decided.vote.announced_at
+        vote = decided.vote
+        had_own_notice = vote is not None and bool(vote.announced_at or vote.lapsed_notice_at)
+        # Unless the rule asks for notice of the words, the draft may have been handed round outside Govern.
+        lacks_words = bool(vote and binds_members and not had_own_notice)
+        if vote and (had_own_notice or (lacks_words and (terms.notice_days or terms.consultation_days))):
+            announced_at = vote.announced_at
             if not terms.consultation_days:
                 announced_at = words_given_at(meeting, announced_at)
-        elif binds_members and not is_agenda_wording(item.title, item.purpose, item.title, decided.text):
+        elif (
+            vote is None and binds_members and not is_agenda_wording(item.title, item.purpose, item.title, decided.text)
+        ):
             announced_at = None
         if announced_at is None and meeting.recorded:
             # A notice outside Govern may have had these words.
@@ -298,7 +300,9 @@ class DecisionChecker:
             return Shortfall.NOTICE
         days_given = (self.day - day_here(called_at or announced_at)).days
         days_asked = meeting.body.notice_days if meeting.notice_days is None else meeting.notice_days
-        return Shortfall.NOTICE if days_given < days_asked else None
+        if days_given < days_asked:
+            return Shortfall.NOTICE
+        return Shortfall.WORDING_UNKNOWN if lacks_words else None
 
     def still_supports(self, decided: ItemDecision) -> bool:
         """Return whether a confirmed decision keeps its quorum and majority with the list as it is now."""
@@ -357,15 +361,7 @@ class DecisionChecker:
         check_binding(self._stage, binding=terms.binding)
         if why := why_not_in_room(terms):
             raise RuleBrokenError(why)
-        shortfalls = set(result.shortfalls)
-        if shortfalls and self._needs_no_notice_in_govern(decided, checked.profile):
-            shortfalls.discard(Shortfall.NOTICE_UNKNOWN)
-        if result.binds_members and shortfalls:
-            needs = _(
-                "A rule, fee scale, standard or budget can only be adopted if notice was given and there was a "
-                "quorum. Hold a new vote."
-            )
-            raise RuleBrokenError(*result.warnings, needs)
+        _check_shortfalls(checked)
         if result.binds_members and checked.confidential:
             raise RuleBrokenError(
                 _("A rule, fee scale, standard or budget cannot be decided under a confidential item.")
@@ -382,7 +378,9 @@ class DecisionChecker:
 
     def _check_prepared(self, checked: CheckedDecision, vote: Vote) -> None:
         """Refuse what would also have kept the prepared vote from opening."""
-        check_settleable(vote, self.meeting)
+        check_recordable(vote)
+        if vote.body_id != self.meeting.body_id:
+            raise RuleBrokenError(_("This vote has already been opened or withdrawn."))
         motion = get_motion(vote.motion_id)
         if (motion.shown_title, motion.text) != (checked.decided.title, checked.decided.text):
             raise RuleBrokenError(
@@ -392,10 +390,12 @@ class DecisionChecker:
         if checked.confidential:
             check_confidential(subjects)
         settle_recusals(list_proposals(vote, checked.roll, self.day), {})
-        check_wording(motion)
+        check_document(motion)
         check_rule(vote, self.day)
         check_proposal(vote, motion, subjects, checked.profile, self.day)
-        self._check_not_overtaken(subjects)
+        if checked.result.is_adopted:
+            for drafts, draft_id in list_drafts(vote, subjects):
+                drafts.check(draft_id, self.meeting.body, self.day)
         planned = Opening(
             motion=motion,
             subjects=subjects,
@@ -408,16 +408,22 @@ class DecisionChecker:
         )
         signals.before_opening.send(vote, planned)
 
-    def _check_not_overtaken(self, subjects: Sequence[SubjectDraft]) -> None:
-        """Refuse a decision that is confirmed so late that it would replace a newer one."""
-        same_subject: ColumnElement[bool] = Subject.code.in_(
-            [subject.code for subject in subjects if subject.kind == BUDGET_LINE]
+
+def _check_shortfalls(checked: CheckedDecision) -> None:
+    """Refuse an effect that Govern's own records speak against. Where it has none, the confirmer vouches."""
+    result = checked.result
+    if Shortfall.QUORUM in result.shortfalls and (result.binds_members or checked.kinds):
+        raise RuleBrokenError(_("This cannot take effect, because the meeting had no quorum. Hold a new vote."))
+    needs_notice = result.binds_members or any(kind.needs_notice for kind in checked.kinds)
+    # Where every voter came, nobody has missed the decision for want of notice.
+    all_came = checked.attended == len(checked.voters)
+    if Shortfall.NOTICE in result.shortfalls and needs_notice and result.is_adopted and not all_came:
+        raise RuleBrokenError(
+            _(
+                "This cannot take effect, because it was not in the notice in time and some voters were absent. "
+                "Hold a new vote."
+            )
         )
-        if any(subject.kind == TARIFF for subject in subjects):
-            same_subject |= Subject.kind == TARIFF
-        decisions = select(Decision).join(Vote).join(Subject, Subject.motion_id == Vote.motion_id)
-        newest = decisions.where(same_subject, took_effect()).order_by(Decision.decided_at.desc()).limit(1)
-        check_not_older(self.day, db.session.scalar(newest))
 
 
 def describe_other_amount(correction: DecisionCorrection) -> str:
@@ -475,37 +481,6 @@ def _list_matters(decided: ItemDecision, item_votes: Sequence[Vote]) -> list[int
     if decided.item.earlier_vote_id and not any(vote.opens_at for vote in item_votes):
         vote_ids.append(decided.item.earlier_vote_id)
     return vote_ids
-
-
-def _binds_members(vote: Vote | None, profile: RuleProfile) -> bool:
-    """Return whether it is about a rule, a tariff, a standard or a budget."""
-    if purpose_of(profile) in BINDING_PURPOSES:
-        return True
-    if vote is None:
-        return False
-    has_binding_subject = any(subject.kind in BINDING_SUBJECTS for subject in subjects_of(vote.motion_id))
-    return has_binding_subject or find_draft(vote.motion_id) is not None
-
-
-def check_settleable(vote: Vote, meeting: Meeting) -> None:
-    """Refuse a vote whose outcome cannot simply be written into the minutes of this meeting."""
-    if vote.body_id != meeting.body_id or state_of(vote, clock.now()) is not VoteState.PREPARED:
-        raise RuleBrokenError(_("This vote has already been opened or withdrawn."))
-    subjects = subjects_of(vote.motion_id)
-    amendments = signals.amendments.find()
-    must_be_counted = (
-        vote.kind is not VoteKind.MOTION
-        or any(subject.kind == SUBJECT for subject in subjects)
-        or any(signals.needs_count.send(subjects))
-        or (amendments is not None and vote.id in amendments.proposed_at([vote.id]))
-    )
-    if must_be_counted:
-        raise RuleBrokenError(
-            _(
-                "Admissions, exclusions and amendments must be put to a vote in Govern. "
-                "For an election, enter who was elected."
-            )
-        )
 
 
 def check_decisions_confirmed(meeting: Meeting) -> None:

@@ -6,12 +6,12 @@ from sqlalchemy import exists, select
 
 from govern.database import start_of_day_here
 from govern.extensions import db
-from govern.finance.dues.handlers.decisions import TARIFF
 from govern.finance.dues.models import Tariff
 from govern.meetings.models import ItemDecision
 from govern.services.cluster.queries import today_here
 from govern.voting.votes.models import Decision, Subject, Vote
 from govern.voting.votes.queries.register import is_in_force
+from govern.voting.votes.rules.subjects import TARIFF
 from govern.words import pattern_of
 
 YEARS_AHEAD = 2

@@ -15,7 +15,6 @@ from govern.meetings.queries.decided import IS_DRAFT, IS_SETTLED, list_decided
 from govern.meetings.rules.competition import check_released
 from govern.services.audit.models import AuditEntry
 from govern.voting.bylaws.queries.profiles import get_profile, terms_of
-from govern.voting.votes import signals
 from govern.voting.votes.models import Motion, Vote, VoteCall
 from govern.voting.votes.queries.calls import is_to_repeat
 from govern.voting.votes.queries.embedded import list_votes_of_body
@@ -23,7 +22,7 @@ from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.recusals import has_conflicts
 from govern.voting.votes.queries.roll import Opening
 from govern.voting.votes.queries.votes import VoteDetail, get_vote
-from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
+from govern.voting.votes.rules.lifecycle import VoteState
 
 
 def select_votes() -> Select[Vote, AgendaItem]:
@@ -130,40 +129,14 @@ def list_free_votes(meeting: Meeting) -> list[tuple[int, str]]:
 
 def list_waiting_votes(meeting: Meeting) -> Sequence[Row[int, str, bool]]:
     """Return (id, title, confidential) of the body's prepared votes that are on no agenda and will not open alone."""
-    return db.session.execute(_select_waiting(meeting)).all()
-
-
-def list_motions_to_settle(meeting: Meeting) -> Sequence[Row[int, str]]:
-    """Return (id, title) of the prepared motions on a meeting's agenda, and of the body's waiting ones.
-
-    A meeting that is written up afterwards had no agenda in Govern.
-    """
-    on_agenda = select_votes().where(AgendaItem.meeting_id == meeting.id).with_only_columns(Vote.id)
-    is_on_agenda = Vote.id.in_(on_agenda.correlate(None))
-    waiting = _select_waiting(meeting).with_only_columns(Vote.id)
     statement = (
-        select(Vote.id, Motion.shown_title.label("title"))
-        .join(Motion, Motion.id == Vote.motion_id)
-        .where(Vote.kind == VoteKind.MOTION, in_state(VoteState.PREPARED))
-        .where(or_(is_on_agenda, Vote.id.in_(waiting.correlate(None))))
-        .order_by(Vote.id)
-    )
-    return db.session.execute(statement).all()
-
-
-def _select_waiting(meeting: Meeting) -> Select[int, str, bool]:
-    return (
         select(Vote.id, Motion.shown_title.label("title"), Vote.confidential)
         .join(Motion, Motion.id == Vote.motion_id)
         .where(Vote.body_id == meeting.body_id, in_state(VoteState.PREPARED), Vote.amends_id.is_(None))
         .where(Vote.id.not_in(select_taken()), Vote.id.not_in(select(VoteCall.vote_id)))
         .order_by(Vote.id)
     )
-
-
-def list_waiting_drafts() -> list[signals.WaitingDraft]:
-    """Return the drafts of standards and budgets that a meeting may have adopted on paper."""
-    return [draft for drafts in signals.waiting_drafts.send() for draft in drafts]
+    return db.session.execute(statement).all()
 
 
 def was_attached_afterwards(item: AgendaItem, vote_id: int) -> bool:

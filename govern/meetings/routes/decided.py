@@ -6,16 +6,16 @@ from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import decided as actions
 from govern.meetings.actions.decided_corrections import correct_decided
 from govern.meetings.actions.minuted_elections import mark_seats_checked
 from govern.meetings.forms.decided import DecidedForm, StatedFiguresForm
+from govern.meetings.forms.matters import NONE
 from govern.meetings.models import AgendaItem, ItemDecision
 from govern.meetings.queries.bylaws import find_rule_for_title
-from govern.meetings.queries.decided import IS_SETTLED, get_decided, list_decided, list_replaceable
+from govern.meetings.queries.decided import get_decided, list_decided, list_replaceable
 from govern.meetings.queries.decided_checks import list_offered_rules
 from govern.meetings.queries.decided_corrections import (
     ProposedWords,
@@ -25,9 +25,9 @@ from govern.meetings.queries.decided_corrections import (
 )
 from govern.meetings.queries.document import has_lost_paragraph, list_latest_for
 from govern.meetings.queries.elected import list_bodies_to_elect
+from govern.meetings.queries.matters import WaitingMatter, list_matters_of
 from govern.meetings.queries.meetings import get_item
 from govern.meetings.queries.papers import may_read_papers
-from govern.meetings.queries.votes import list_free_votes, list_votes, list_waiting_drafts
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.writing import back_to_item
 from govern.meetings.rules.access import may_manage_meetings, may_oversee_meeting
@@ -35,10 +35,8 @@ from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.minutes import check_unapproved
 from govern.texts.differences import list_differences
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.lists import in_state
-from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, select_details
-from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
+from govern.voting.votes.queries.matters import PREPARED, MatterKey
+from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail
 from govern.web.access import actor, allow
 from govern.web.choices import SelectChoice
 from govern.web.forms import PlainForm, editing, flash_message, submitted
@@ -53,22 +51,18 @@ def may_edit_decided(reader: Actor, decided: ItemDecision) -> bool:
 @bp.route("/items/<int:agenda_item_id>/decided", methods=["GET", "POST"])
 @allow(may_manage_meetings, agenda_item=get_item)
 def new_decided(agenda_item: AgendaItem) -> Response:
-    """Write a decision. ``?vote=`` names the prepared vote that it settles."""
     item = agenda_item
-    prepared = _list_prepared(item)
-    vote = None
-    if "vote" in request.args:
-        vote = next((each for each in prepared if str(each.vote.id) == request.args["vote"]), None)
-        if vote is None:
-            raise RuleBrokenError(_("This vote has already been opened or withdrawn."))
     form = DecidedForm()
+    matters = _list_matters(item)
+    own = [matter.key for matter in matters if matter.item_id == item.id]
+    form.offer_matters({matter.key: matter.title for matter in matters}, own[0] if len(own) == 1 else "")
     form.offer_replaceable(list_replaceable(item.meeting_id), is_new=True)
     rules = _offer_rules(form, item)
 
     def act() -> None:
         if form.confidential.data:
             actions.close_item(actor(), item, closed=True)
-        actions.add_decided(actor(), item, form.to_draft(vote.vote.id if vote else None))
+        actions.add_decided(actor(), item, form.to_draft())
         actions.ask_to_confirm(item.meeting)
 
     if submitted(form, act, _("The decision has been saved. It will take effect once it is confirmed.")):
@@ -79,9 +73,7 @@ def new_decided(agenda_item: AgendaItem) -> Response:
         "meetings/edit_decided.html",
         form=form,
         item=item,
-        vote=vote,
-        prepared=prepared,
-        waiting_drafts=list_waiting_drafts(),
+        vote=_find_chosen_vote(form),
         rules=rules,
         decided=None,
     )
@@ -103,6 +95,7 @@ def edit_decided(decided: ItemDecision) -> Response:
     proposed = propose_words(decided, latest, list_decided(item.meeting_id))
     form = editing(DecidedForm, **_to_fields(decided, proposed))
     if not is_confirmed:
+        _offer_to_change_matter(form, decided)
         # A chair may have a conflict of interest in another item.
         replaceable = list_replaceable(item.meeting_id, by=decided)
         form.offer_replaceable(replaceable, is_new=False, with_words=actor().is_staff)
@@ -112,11 +105,11 @@ def edit_decided(decided: ItemDecision) -> Response:
 
     def act() -> None:
         if is_confirmed:
-            correct_decided(actor(), decided, form.to_draft(None))
+            correct_decided(actor(), decided, form.to_draft())
         elif why_fixed:
             raise RuleBrokenError(why_fixed)
         else:
-            actions.edit_decided(actor(), decided, form.to_draft(decided.vote_id))
+            actions.edit_decided(actor(), decided, form.to_draft())
             actions.close_item(actor(), item, closed=bool(form.confidential.data))
         actions.ask_to_confirm(item.meeting)
 
@@ -128,15 +121,12 @@ def edit_decided(decided: ItemDecision) -> Response:
             raise RuleBrokenError(_("This decision has not been confirmed, or has been undone."))
         if why_fixed and not (is_confirmed and has_lost_paragraph(decided, latest)):
             raise RuleBrokenError(why_fixed)
-    settled_id = None if is_confirmed else decided.vote_id
-    if why_fixed:
-        settled_id = earlier.vote_id
+    vote = get_any_vote_detail(earlier.vote_id) if why_fixed and earlier.vote_id else _find_chosen_vote(form)
     return page(
         "meetings/edit_decided.html",
         form=form,
         item=item,
-        vote=get_any_vote_detail(settled_id) if settled_id else None,
-        prepared=(),
+        vote=vote,
         rules=rules,
         decided=decided,
         why_fixed=why_fixed,
@@ -188,14 +178,25 @@ def _offer_rules(form: DecidedForm, item: AgendaItem) -> list[RuleProfile]:
     return rules
 
 
-def _list_prepared(item: AgendaItem) -> list[VoteDetail]:
-    """Return the prepared motions of the item, and those of the body that are on no agenda."""
-    vote_ids = [vote.id for vote in list_votes(item)]
-    vote_ids += [vote_id for vote_id, _title in list_free_votes(item.meeting)]
-    statement = select_details().where(
-        Vote.id.in_(vote_ids), Vote.kind == VoteKind.MOTION, in_state(VoteState.PREPARED), ~IS_SETTLED
-    )
-    return [VoteDetail.of(row) for row in db.session.execute(statement.order_by(Vote.id))]
+def _list_matters(item: AgendaItem) -> list[WaitingMatter]:
+    return [matter for matter in list_matters_of(item.meeting) if matter.item_id in {None, item.id}]
+
+
+def _offer_to_change_matter(form: DecidedForm, decided: ItemDecision) -> None:
+    titles = {}
+    chosen: MatterKey | str = NONE
+    if decided.vote_id is not None:
+        chosen = MatterKey(PREPARED, decided.vote_id)
+        titles[chosen] = decided.title
+    # A chair may have a conflict of interest in what else waits.
+    if actor().is_staff:
+        titles |= {matter.key: matter.title for matter in _list_matters(decided.item)}
+    form.offer_matters(titles, chosen)
+
+
+def _find_chosen_vote(form: DecidedForm) -> VoteDetail | None:
+    matter = form.chosen_matter
+    return get_any_vote_detail(matter.id) if matter and matter.kind == PREPARED else None
 
 
 def _to_fields(decided: ItemDecision, proposed: ProposedWords) -> dict[str, object]:

@@ -14,9 +14,9 @@ from govern.moving_in.rules.access import may_move_in
 from govern.overview.queries.setup import read_setup
 from govern.overview.rules.setup import SetupStep
 from govern.paper_decisions.queries import count_earlier, list_waiting
-from govern.paper_decisions.signals import draft_kinds
 from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import today_here
+from govern.voting.votes.signals import matter_kinds
 from govern.web.access import allow
 from govern.web.pages import page
 
@@ -70,10 +70,10 @@ def list_steps() -> list[Step]:
     hint = _("The original minutes of meetings held before you started using Govern.")
     steps.append(Step(_("Old minutes"), hint, url_for("moving_in.minutes"), imported.get("minutes", 0)))
     hint = _("Upload the file, then choose “Already adopted on paper”.")
-    if draft_kinds.find("standard"):
+    if matter_kinds.find("standard"):
         href = url_for("standards.new")
         steps.append(Step(_("Standards in force"), hint, href, recorded["standard"], waiting["standard"]))
-    if draft_kinds.find("budget"):
+    if matter_kinds.find("budget"):
         href = url_for("budgets.draft", year=today.year)
         # The count is of all years, so it must not stand beside the name of one.
         title = _("Budget") if recorded["budget"] else _("Budget %(year)s", year=today.year)

@@ -4,22 +4,14 @@ from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
 from govern.meetings.queries.decided import find_decided, find_successor
 from govern.meetings.queries.lists import items_of_vote
-from govern.overview.handlers.deadline import WEEKS_TO_ACT
 from govern.overview.queries.dossier import tasks_behind
-from govern.people.members.rules.admission import SUBJECT
 from govern.reviews.queries.reviews import lines_of
-from govern.services.cluster.queries import in_cluster_language, today_here
-from govern.tasks.actions.tasks import assign_task, drop_task, question_task
+from govern.tasks.actions.tasks import drop_task, question_task
 from govern.voting.votes.models import Decision
-from govern.voting.votes.queries.subjects import subjects_of
-from govern.voting.votes.queries.votes import get_vote
 
 
 def end_tasks(actor: Actor, decision: Decision, reason: str) -> list[str]:
-    """Cancel the tasks that came from an annulled decision. Return a sentence for each effect.
-
-    What Govern cannot take back by itself becomes a task of the secretariat.
-    """
+    """Cancel the tasks that came from an annulled decision. Return a sentence for each effect."""
     why = _("Decision %(number)s has been annulled: %(reason)s", number=decision.number, reason=reason)
     effects: list[str] = []
     # The tasks of an agenda item belong to whichever decision stands under it.
@@ -36,19 +28,7 @@ def end_tasks(actor: Actor, decision: Decision, reason: str) -> list[str]:
                 )
         elif drop_task(actor, task, reason=why):
             effects.append(_("The task %(task)s has been cancelled.", task=task.title))
-
-    to_correct = _describe_admissions(decision)
-    if to_correct:
-        assign_task(
-            actor,
-            title=_("Deal with the consequences of annulled decision %(number)s", number=decision.number),
-            due_on=today_here() + WEEKS_TO_ACT,
-            detail="\n".join(map(in_cluster_language, to_correct)),
-            source_kind="decision",
-            source_id=decision.id,
-            source_label=_("Decision %(number)s", number=decision.number),
-        )
-    return effects + to_correct
+    return effects
 
 
 def _is_carried_on(decision: Decision) -> bool:
@@ -58,19 +38,3 @@ def _is_carried_on(decision: Decision) -> bool:
     if successor is None or earlier is None:
         return False
     return successor.item_id == earlier.item_id and successor.result.is_adopted == earlier.result.is_adopted
-
-
-def _describe_admissions(decision: Decision) -> list[str]:
-    """Name each member that the decision admitted. An annulment does not end a membership: the board must decide."""
-    if not decision.takes_effect:
-        return []
-    sentences: list[str] = []
-    for subject in subjects_of(get_vote(decision.vote_id).motion_id):
-        if subject.kind == SUBJECT:
-            sentence = _(
-                "%(name)s was admitted by that decision. The board must reconsider application %(number)s.",
-                name=subject.title,
-                number=subject.code,
-            )
-            sentences.append(sentence)
-    return sentences

@@ -13,14 +13,18 @@ from govern.finance.ledger.queries.reports import balance_sheets, count_lines
 from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel import messages
 from govern.kernel.errors import NotFoundError
+from govern.overview.handlers.accounts import propose_accounts
 from govern.overview.queries.accounts import Heading, read_figures, read_heading
 from govern.overview.queries.annex import read_annex
+from govern.overview.queries.approvals import find_approval
 from govern.overview.routes.blueprint import bp
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.actions.exports import start_export
 from govern.services.files.models import ExportJob
 from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.services.files.rules.exports import ExportFile, ExportProgress, Maker
+from govern.voting.votes.routes.drafting import to_opening
+from govern.voting.votes.rules.access import may_manage_votes
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, attempt
 from govern.web.pages import page
@@ -49,7 +53,8 @@ def _accounts_context(year: int) -> dict[str, Any]:
     with force_locale(get_cluster().locale):
         result_label = str(_("Result for %(year)s", year=year))
     balance_sheet = balance_sheets(figures.balances, result_label).get(heading.currency, {})
-    return _paper_context(heading) | {"found": figures, "balance_sheet": balance_sheet}
+    approval = find_approval(year) if heading.closed_at else None
+    return _paper_context(heading) | {"found": figures, "balance_sheet": balance_sheet, "approval": approval}
 
 
 def _annex_context(year: int) -> dict[str, Any]:
@@ -72,6 +77,12 @@ def accounts(year: int) -> Response:
 def accounts_pdf(year: int) -> Response:
     document = Document(render_document(ACCOUNTS_TEMPLATE, **_accounts_context(year)))
     return send_pdf(document, f"accounts-{year}", url_for("overview.accounts", year_id=year))
+
+
+@bp.post("/ledger/years/<int:year_id>/vote")
+@allow(may_manage_votes, year=get_year)
+def put_accounts_to_vote(year: int) -> Response:
+    return to_opening(propose_accounts(actor(), year))
 
 
 @bp.get("/ledger/years/<int:year_id>/annex")

@@ -5,27 +5,36 @@ from collections.abc import Sequence
 from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.paper_decisions.actions.entering import lock_numbers, pass_numbers
+from govern.meetings.queries.votes import is_taken
+from govern.paper_decisions.actions.entering import check_matter, lock_numbers, pass_numbers
 from govern.paper_decisions.actions.register import add_to_register
-from govern.paper_decisions.queries import find_keeping_body, get_draft_kind, list_closed_entries, list_entries
+from govern.paper_decisions.queries import (
+    describe_matter,
+    find_keeping_body,
+    is_on_budget,
+    list_closed_entries,
+    list_entries,
+)
 from govern.paper_decisions.second_person import describe_paper_request
 from govern.paper_decisions.signals import taken_back
 from govern.people.accounts.actions.requests import tell_asker_of_agreement, tell_asker_of_refusal
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import list_holders
-from govern.reviews.actions.clocks import start_reviews
+from govern.reviews.mails.notices import list_notified
 from govern.reviews.mails.readers import chairs
 from govern.services.attachments.actions import copy_papers
 from govern.services.attachments.queries import find_place, papers_of
 from govern.services.cluster.queries import today_here
-from govern.tasks.handlers import meet_objections
 from govern.voting.bylaws.actions import paper_votes
+from govern.voting.bylaws.actions.paper_votes import Reader
 from govern.voting.bylaws.models import PaperVote, RuleProfile
 from govern.voting.bylaws.queries.profiles import choose_for, list_in_force
+from govern.voting.votes.actions.matters import bring_before, give_effect
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Decision, PaperDecision
 from govern.voting.votes.queries.decisions import list_entries_behind
-from govern.voting.votes.queries.subjects import subjects_of
+from govern.voting.votes.queries.matters import PREPARED, MatterKey, get_drafts
+from govern.voting.votes.queries.rule_choice import find_rule_for_matter
 from govern.voting.votes.queries.votes import get_vote
 
 
@@ -38,31 +47,40 @@ def confirm(actor: Actor, paper_vote: PaperVote, *, seen: str | None = None) -> 
     if actor.user_id in request.conflicted_ids:
         raise RuleBrokenError(_("You are one of those elected, so somebody else must confirm this election."))
     entries = list_entries(paper_vote)
-    also_told = list_also_told(actor, paper_vote)
-    paper_votes.confirm(actor, paper_vote, seen=seen, kept_by=find_keeping_body(paper_vote), also_told=also_told)
+    # Asked first, because an election changes who they are.
+    readers = [] if paper_vote.earlier else list_readers(actor, paper_vote)
+    paper_votes.confirm(actor, paper_vote, seen=seen)
     # Again, because the numbering may have been set back since they were entered.
     pass_numbers(actor, entries)
     rules = list_in_force(today_here())
     for entry in entries:
         if entry.draft_kind:
-            decision = _adopt_draft(actor, entry, rules)
+            decision = _decide_matter(actor, entry, rules)
         else:
             motion = draft_motion(actor, title=entry.title, text=entry.text or entry.title, mover="", subjects=[])
             entry.motion_id = motion.id
             decision = add_to_register(actor, entry, _choose_rule("ordinary", entry.body_id, rules).id)
         if len(entries) == 1:
             _gather_documents(actor, paper_vote, decision)
+    # The notice of a review says that the decision is adopted.
+    notified_ids = list_notified(entries[0].decision_id or 0) if entries else set()
+    paper_votes.tell_members(paper_vote, [reader for reader in readers if reader.user.id not in notified_ids])
     tell_asker_of_agreement(actor, request)
 
 
-def list_also_told(actor: Actor, paper_vote: PaperVote) -> list[User]:
-    """Return who hears of a vote on paper beside its voters: the board's chair and, of a budget, the treasurer."""
-    readers: list[User] = []
-    if find_keeping_body(paper_vote) is None:
-        readers += [chair.user for chair in chairs()]
-    if any(entry.draft_kind == "budget" for entry in list_entries(paper_vote)):
-        readers += list_holders({Role.TREASURER}, today_here())
-    return [user for user in readers if user.id != actor.user_id]
+def list_readers(actor: Actor, paper_vote: PaperVote) -> list[Reader]:
+    """Return who hears of a vote on paper: all who may read it and would hear of a vote in Govern, and every member."""
+    kept_by = find_keeping_body(paper_vote)
+    others: list[User] = []
+    if kept_by is None:
+        others += [chair.user for chair in chairs()]
+    entries = list_entries(paper_vote)
+    if any(entry.draft_kind and not entry.confidential for entry in entries):
+        roles = {Role.AUDITOR, Role.LIAISON}
+        if any(is_on_budget(entry) for entry in entries):
+            roles.add(Role.TREASURER)
+        others += list_holders(roles, today_here())
+    return paper_votes.list_people_to_tell(kept_by, [user for user in others if user.id != actor.user_id])
 
 
 def drop(actor: Actor, paper_vote: PaperVote) -> None:
@@ -84,24 +102,27 @@ def check_reads_all(actor: Actor, paper_vote: PaperVote) -> None:
         )
 
 
-def _adopt_draft(actor: Actor, entry: PaperDecision, rules: Sequence[RuleProfile]) -> Decision:
-    kind = get_draft_kind(entry.draft_kind)
-    if kind.describe(entry.draft_id) != (entry.title, entry.text):
+def _decide_matter(actor: Actor, entry: PaperDecision, rules: Sequence[RuleProfile]) -> Decision:
+    matter = MatterKey(entry.draft_kind, entry.draft_id)
+    if describe_matter(matter) != (entry.title, entry.text):
         raise RuleBrokenError(
             _("The draft has changed since this record was entered. Withdraw the record and enter it again.")
         )
-    kind.check(entry)
-    motion = kind.adopt(actor, entry)
-    entry.motion_id = motion.id
-    rule = _choose_rule(kind.purpose, entry.body_id, rules)
-    decision = add_to_register(actor, entry, rule.id)
-    if not entry.paper_vote.earlier:
-        # Deciding on paper must be no way around the departments.
-        vote = get_vote(decision.vote_id)
-        subjects = subjects_of(motion.id)
-        start_reviews(decision, vote, rule, subjects)
-        meet_objections(decision, vote, rule, subjects)
-        kind.decided_now(decision, vote, rule, subjects)
+    check_matter(entry)
+    if matter.kind == PREPARED:
+        vote = bring_before(actor, matter, entry.body, entry.decided_on)
+        if is_taken(vote.id):
+            raise RuleBrokenError(_("This vote belongs to another agenda item. Choose another vote."))
+        entry.motion_id = vote.motion_id
+        decision = add_to_register(actor, entry, vote.profile_id)
+    else:
+        drafts = get_drafts(matter.kind)
+        purpose = drafts.purpose(matter.id)
+        rule = find_rule_for_matter(purpose, entry.body, rules) or _choose_rule(purpose, entry.body_id, rules)
+        entry.motion_id = drafts.move(actor, matter.id).id
+        decision = add_to_register(actor, entry, rule.id)
+        drafts.note_vote(actor, matter.id, get_vote(decision.vote_id))
+    give_effect(decision, get_vote(decision.vote_id), entry.decided_on)
     return decision
 
 

@@ -8,7 +8,15 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.paper_decisions.queries import find_waiting_for, get_draft_kind, load_numbers
+from govern.meetings.queries.meetings import find_meeting_on
+from govern.meetings.rules.lifecycle import MinutesState
+from govern.paper_decisions.queries import (
+    describe_matter,
+    find_waiting_for,
+    list_drafts_of,
+    list_kinds_of,
+    load_numbers,
+)
 from govern.paper_decisions.rules import NewDecision, check_decision
 from govern.paper_decisions.second_person import describe_paper_request
 from govern.people.accounts.actions.requests import ask_second_person
@@ -26,8 +34,14 @@ from govern.voting.bylaws.actions import paper_votes
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.votes.actions.declaring import continue_decisions
 from govern.voting.votes.models import PaperDecision
+from govern.voting.votes.queries.matters import PREPARED, MatterKey, get_drafts
+from govern.voting.votes.queries.recusals import has_conflicts
+from govern.voting.votes.queries.rule_choice import find_movable_purpose, get_rule_for_matter
+from govern.voting.votes.queries.subjects import subjects_of
+from govern.voting.votes.queries.votes import get_any_vote_detail, get_vote
 from govern.voting.votes.queries.wording import readable, readable_words
 from govern.voting.votes.rules.decisions import SERIES, TAKES_EFFECT, place_in_series
+from govern.voting.votes.rules.subjects import check_confidential
 
 
 def lock_numbers() -> None:
@@ -36,7 +50,7 @@ def lock_numbers() -> None:
 
 
 def enter_decision(actor: Actor, decision: NewDecision, *, competition_confirmed: bool = False) -> PaperVote:
-    """Let one decision wait for the second person. One that puts a draft in force takes its words from that."""
+    """Let one decision wait for the second person. One on a matter takes its words from that."""
     lock_numbers()
     if decision.draft_kind:
         decision = _with_words_of_draft(decision)
@@ -62,7 +76,7 @@ def enter_decision(actor: Actor, decision: NewDecision, *, competition_confirmed
     paper_votes.enter(actor, paper_vote, in_cluster_language(source), competition_confirmed=competition_confirmed)
     [entry] = _store_entries(actor, paper_vote, [numbered])
     if entry.draft_kind:
-        get_draft_kind(entry.draft_kind).check(entry)
+        check_matter(entry)
     if paper_vote.earlier:
         ask_second_person(describe_paper_request(paper_vote))
     return paper_vote
@@ -85,10 +99,58 @@ def ask_with_minutes(paper_vote: PaperVote) -> None:
 def _with_words_of_draft(decision: NewDecision) -> NewDecision:
     if find_waiting_for(decision.draft_kind, decision.draft_id):
         raise RuleBrokenError(_("This decision has already been entered."))
-    kind = get_draft_kind(decision.draft_kind)
-    wording = kind.describe(decision.draft_id)
-    # What binds the members cannot be kept from them.
-    return replace(decision, title=wording.title, text=wording.text, outcome=kind.outcome, confidential=False)
+    matter = MatterKey(decision.draft_kind, decision.draft_id)
+    wording = describe_matter(matter)
+    outcome = decision.outcome
+    if matter.kind != PREPARED and get_drafts(matter.kind).is_election:
+        outcome = "elected"
+    else:
+        _check_no_open_minutes(decision)
+    is_confidential = _is_confidential(matter, asked=decision.confidential)
+    return replace(decision, title=wording.title, text=wording.text, outcome=outcome, confidential=is_confidential)
+
+
+def _check_no_open_minutes(decision: NewDecision) -> None:
+    """Refuse what belongs in the minutes of a meeting in Govern, where it would be entered a second time."""
+    meeting = find_meeting_on(decision.body_id, decision.decided_on)
+    if meeting is not None and meeting.minutes_state is not MinutesState.APPROVED:
+        raise RuleBrokenError(
+            _(
+                "That meeting is in Govern: %(title)s. Add the decision to its minutes, and choose the draft or "
+                "application under “What did this decide?”",
+                title=meeting.shown_title,
+            )
+        )
+
+
+def _is_confidential(matter: MatterKey, *, asked: bool) -> bool:
+    """Return whether it stays with its body. A decision on paper cannot be kept from single members instead."""
+    kinds = list_kinds_of(matter)
+    if any(kind.binds_members for kind in kinds):
+        return False
+    if any(kind.is_personal for kind in kinds):
+        return True
+    if matter.kind != PREPARED:
+        return False
+    vote = get_any_vote_detail(matter.id)
+    is_confidential = asked or vote.confidential or has_conflicts(vote)
+    if is_confidential:
+        check_confidential(subjects_of(vote.motion.id))
+    return is_confidential
+
+
+def check_matter(entry: PaperDecision) -> None:
+    """Refuse what Govern's own records speak against: a body that may not decide it, or a newer decision."""
+    matter = MatterKey(entry.draft_kind, entry.draft_id)
+    if matter.kind == PREPARED:
+        vote = get_vote(matter.id)
+        if vote.body_id != entry.body_id:
+            get_rule_for_matter(find_movable_purpose(vote), entry.body, entry.title)
+    elif not entry.paper_vote.earlier and entry.outcome != "elected":
+        get_rule_for_matter(get_drafts(matter.kind).purpose(matter.id), entry.body, entry.title)
+    if entry.outcome in TAKES_EFFECT:
+        for drafts, draft_id in list_drafts_of(matter):
+            drafts.check(draft_id, entry.body, entry.decided_on)
 
 
 def enter_table(actor: Actor, decisions: Sequence[NewDecision], *, source: str) -> PaperVote:

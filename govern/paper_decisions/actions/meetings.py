@@ -13,7 +13,6 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.actions.decided_corrections import follow_titles, keep_decision
-from govern.meetings.actions.elected import seat_elected
 from govern.meetings.actions.item_votes import link_vote
 from govern.meetings.actions.minuted_elections import note_election
 from govern.meetings.models import ItemDecision, Meeting
@@ -27,16 +26,14 @@ from govern.paper_decisions.actions.undoing import annul_corrected
 from govern.paper_decisions.rules import NewDecision
 from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
-from govern.services.cluster.queries import in_cluster_language, today_here
-from govern.voting.bylaws.actions.paper_votes import check_latest
+from govern.services.cluster.queries import in_cluster_language
 from govern.voting.bylaws.models import PaperVote
-from govern.voting.bylaws.queries.profiles import find_draft
 from govern.voting.bylaws.rules.roll import FROZEN
 from govern.voting.votes.actions.declaring import carry_out
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Conflict, Decision, Elector, PaperDecision, Vote
-from govern.voting.votes.queries.votes import lock_motion, lock_vote
+from govern.voting.votes.queries.votes import get_vote, lock_motion, lock_vote
 from govern.voting.votes.rules.decisions import SERIES
 from govern.voting.votes.rules.lifecycle import decision_number
 
@@ -83,15 +80,17 @@ def confirm_decisions(
             keep_decision(actor, correction)
             continue
         decided.attended = canonical_text([line.id for line in checker.came])
-        _confirm(actor, waiting.checked)
+        decision = _confirm(actor, waiting.checked)
+        if decided.is_election:
+            elections.append(decision)
+        else:
+            carry_out(decision, get_vote(decision.vote_id), checker.day)
         if correction:
             annul_corrected(actor, correction.earlier, by=decided)
             follow_titles(actor, correction)
-        if decided.is_election:
-            elections.append(decided)
     # Last, because the confirmer's own seat may end.
     for election in elections:
-        seat_elected(actor, election)
+        carry_out(election, get_vote(election.vote_id), checker.day)
     if elections:
         ask_to_confirm(meeting)
     return unanswered
@@ -103,7 +102,7 @@ def _is_answered(checked: CheckedDecision, same: Collection[str]) -> bool:
     return correction is None or not correction.keeps_words or correction.number in same
 
 
-def _confirm(actor: Actor, checked: CheckedDecision) -> None:
+def _confirm(actor: Actor, checked: CheckedDecision) -> Decision:
     decided = checked.decided
     vote = decided.vote or _create_vote(actor, checked)
     _freeze(actor, vote, checked)
@@ -117,12 +116,9 @@ def _confirm(actor: Actor, checked: CheckedDecision) -> None:
     db.session.refresh(decided)
     after = {"number": decision.number, "outcome": decision.outcome, "text_hash": vote.text_hash, "vote": vote.id}
     record(actor, "decision.recorded", "decision", decision.id, after=after)
-
-    if decision.takes_effect and (rule_draft := find_draft(vote.motion_id)):
-        check_latest(rule_draft.profile, today_here())
     if decision.takes_effect:
         note_election(decided)
-    carry_out(decision, vote, day_of_meeting(decided.item.meeting))
+    return decision
 
 
 def _create_vote(actor: Actor, checked: CheckedDecision) -> Vote:

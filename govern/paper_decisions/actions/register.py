@@ -18,6 +18,7 @@ from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import get_cluster
 from govern.voting.votes.models import Decision, PaperDecision, Vote
 from govern.voting.votes.queries.decisions import list_entries_behind
+from govern.voting.votes.queries.matters import PREPARED
 from govern.voting.votes.queries.votes import get_motion, get_vote
 
 NOON = time(12)
@@ -71,7 +72,10 @@ def _renew_vote(decision: Decision, profile_id: int) -> None:
 
 
 def _create_vote(entries: Sequence[PaperDecision], profile_id: int) -> Vote:
-    """Create the vote behind a decision. Its motion is that of the last entry; its text has the words of all."""
+    """Create the vote behind a decision. Its motion is that of the last entry; its text has the words of all.
+
+    A vote that was prepared for the matter becomes that vote, so that what waits for it finds its result.
+    """
     *others, main = entries
     paragraphs = []
     for other in others:
@@ -79,22 +83,21 @@ def _create_vote(entries: Sequence[PaperDecision], profile_id: int) -> Vote:
     paragraphs.append(get_motion(main.motion_id or 0).text)
     text = "\n\n".join(filter(None, paragraphs))
     held_at = clock.at_local(main.decided_on, NOON, get_cluster().zone)
-    vote = Vote(
-        recorded=True,
-        motion_id=main.motion_id,
-        profile_id=profile_id,
-        body_id=main.body_id,
-        counting="",
-        text=text,
-        text_hash=sha256_hex(text.encode()),
-        confidential=main.confidential,
-        # A decision of this morning has been taken, although noon is still to come.
-        opens_at=min(held_at, main.paper_vote.entered_at),
-        declared_at=clock.now(),
-        created_at=clock.now(),
-        roll_frozen=True,
-    )
-    vote.closes_at = vote.opens_at
+    # A decision of this morning has been taken, although noon is still to come.
+    held_at = min(held_at, main.paper_vote.entered_at)
+    vote = get_vote(main.draft_id) if main.draft_kind == PREPARED else None
+    if vote is None or vote.recorded:
+        vote = Vote(motion_id=main.motion_id, body_id=main.body_id, counting="", created_at=clock.now())
+    # The database refuses any change once the vote has opened, so all of this goes in one statement.
+    vote.recorded = True
+    vote.profile_id = profile_id
+    vote.text = text
+    vote.text_hash = sha256_hex(text.encode())
+    vote.confidential = main.confidential
+    vote.opens_at = held_at
+    vote.closes_at = held_at
+    vote.declared_at = clock.now()
+    vote.roll_frozen = True
     db.session.add(vote)
     db.session.flush()
     return vote

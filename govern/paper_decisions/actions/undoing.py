@@ -12,27 +12,30 @@ from govern.meetings.models import ItemDecision
 from govern.meetings.queries.decided import find_decided
 from govern.meetings.queries.decided_corrections import find_correction
 from govern.meetings.rules.lifecycle import MinutesState
-from govern.paper_decisions.actions.confirming import check_reads_all, list_also_told
+from govern.paper_decisions.actions.confirming import check_reads_all, list_readers
 from govern.paper_decisions.actions.entering import lock_numbers
 from govern.paper_decisions.actions.register import remove_from_register
-from govern.paper_decisions.queries import find_keeping_body, find_relied_on, get_draft_kind, list_entries
+from govern.paper_decisions.queries import find_relied_on, list_drafts_of, list_entries, must_stay_in_register
 from govern.paper_decisions.second_person import describe_paper_request
 from govern.paper_decisions.signals import taken_back
 from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
-from govern.people.accounts.models import User
 from govern.people.bodies.rules import BodyKind
+from govern.reviews.mails.notices import list_notified
 from govern.second_person import check_asked, check_second_person
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, translated_for
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Outcome
-from govern.voting.bylaws.actions.paper_votes import list_people_to_tell
+from govern.voting.bylaws.actions.paper_votes import Reader, list_people_to_tell
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.queries.paper_votes import lock_paper_vote
 from govern.voting.votes.actions.annulling import annul
-from govern.voting.votes.models import PaperDecision
+from govern.voting.votes.actions.matters import undo_effect
+from govern.voting.votes.models import Decision, PaperDecision
 from govern.voting.votes.queries.decisions import list_entries_behind
+from govern.voting.votes.queries.matters import MatterKey, get_drafts
 from govern.voting.votes.queries.votes import lock_vote
+from govern.voting.votes.rules.decisions import TAKES_EFFECT
 
 
 def ask_to_undo(actor: Actor, paper_vote: PaperVote, *, reason: str = "") -> None:
@@ -82,6 +85,9 @@ def undo(actor: Actor, paper_vote: PaperVote) -> None:
     check_second_person(actor.user_id, paper_vote.undo_asked_by_id)
     _check_nothing_rests_on(paper_vote)
     decided = _find_in_minutes(paper_vote)
+    entry = list_entries(paper_vote)[0]
+    reason = paper_vote.undo_reason or in_cluster_language(_("Entered by mistake."))
+    readers = _list_who_was_told(actor, paper_vote, decided)
     if decided and decided.decision:
         correction = find_correction(decided)
         if correction and correction.keeps_words and correction.has_new_paragraph:
@@ -89,18 +95,32 @@ def undo(actor: Actor, paper_vote: PaperVote) -> None:
             drop_draft(actor, correction.draft)
         # Its number is one of the series and stands in the minutes, so it stays taken.
         lock_vote(decided.decision.vote_id)
-        annul(actor, decided.decision, reason=paper_vote.undo_reason or in_cluster_language(_("Entered by mistake.")))
+        annul(actor, decided.decision, reason=reason)
         # Its replacement may have waited for this.
         ask_to_confirm(decided.item.meeting)
+    elif must_stay_in_register(entry):
+        decision = db.session.get_one(Decision, entry.decision_id)
+        lock_vote(decision.vote_id)
+        annul(actor, decision, reason=reason, silently=True)
     else:
         _remove_entries(actor, paper_vote)
     _mark_undone(actor, paper_vote)
     taken_back.send(actor, paper_vote)
     tell_asker_of_agreement(actor, describe_paper_request(paper_vote))
+    _tell_members(paper_vote, readers)
+
+
+def _list_who_was_told(actor: Actor, paper_vote: PaperVote, decided: ItemDecision | None) -> list[Reader]:
+    """Return those who heard of the decision, and get no other email about undoing it."""
+    if paper_vote.earlier:
+        return []
+    if decided is None:
+        notified_ids = list_notified(list_entries(paper_vote)[0].decision_id or 0)
+        return [reader for reader in list_readers(actor, paper_vote) if reader.user.id not in notified_ids]
     # An annulment tells the body itself, and the chair.
-    only_body_knew = decided and (not decided.result.binds_members or decided.item.body_kind is BodyKind.ASSEMBLY)
-    if not paper_vote.earlier and not only_body_knew:
-        _tell_members(paper_vote, also_told=[] if decided else list_also_told(actor, paper_vote))
+    if not decided.result.binds_members or decided.item.body_kind is BodyKind.ASSEMBLY:
+        return []
+    return list_people_to_tell(None)
 
 
 def annul_corrected(actor: Actor, earlier: ItemDecision, *, by: ItemDecision) -> None:
@@ -109,7 +129,7 @@ def annul_corrected(actor: Actor, earlier: ItemDecision, *, by: ItemDecision) ->
         raise AssertionError("both decisions are confirmed")
     lock_vote(earlier.decision.vote_id)
     reason = in_cluster_language(_("Corrected by decision %(number)s.", number=by.decision.number))
-    annul(actor, earlier.decision, reason=reason, corrected=True)
+    annul(actor, earlier.decision, reason=reason, silently=True)
     for entry in list_entries_behind(earlier.decision.id):
         paper_vote = lock_paper_vote(entry.paper_vote_id)
         paper_vote.undo_asked_by_id = by.written_by_id
@@ -128,7 +148,9 @@ def _mark_undone(actor: Actor, paper_vote: PaperVote) -> None:
 def _remove_entries(actor: Actor, paper_vote: PaperVote) -> None:
     for entry in list_entries(paper_vote):
         if entry.draft_kind:
-            get_draft_kind(entry.draft_kind).undo(actor, entry)
+            undo_effect(actor, db.session.get_one(Decision, entry.decision_id))
+            if release := get_drafts(entry.draft_kind).release:
+                release(actor, entry.draft_id)
         remove_from_register(entry)
 
 
@@ -157,7 +179,8 @@ def _check_nothing_rests_on(paper_vote: PaperVote) -> None:
             )
         # Annulling it also ends what followed from it.
         return
-    if number := find_relied_on(paper_vote):
+    entries = list_entries(paper_vote)
+    if number := find_relied_on(paper_vote, to_annul=must_stay_in_register(entries[0])):
         raise RuleBrokenError(
             _(
                 "This cannot be undone: a review, a task, a later vote or an entry in the register refers to decision "
@@ -165,17 +188,19 @@ def _check_nothing_rests_on(paper_vote: PaperVote) -> None:
                 number=number,
             )
         )
-    for entry in list_entries(paper_vote):
-        if entry.draft_kind:
-            get_draft_kind(entry.draft_kind).check_undo(entry)
+    for entry in entries:
+        if entry.draft_kind and entry.outcome in TAKES_EFFECT:
+            decision = db.session.get_one(Decision, entry.decision_id)
+            for drafts, draft_id in list_drafts_of(MatterKey(entry.draft_kind, entry.draft_id)):
+                drafts.check_unused(draft_id, decision)
 
 
-def _tell_members(paper_vote: PaperVote, also_told: Sequence[User]) -> None:
+def _tell_members(paper_vote: PaperVote, readers: Sequence[Reader]) -> None:
     """Correct the email that told the members of the decision."""
-    for reader in list_people_to_tell(find_keeping_body(paper_vote), also_told):
+    for reader in readers:
         user = reader.user
         with translated_for(user):
-            subject = _("Removed from the register: %(title)s", title=paper_vote.title)
+            subject = _("Undone: %(title)s", title=paper_vote.title)
             message = _(
                 "%(first)s and %(second)s have undone the record of a paper vote: %(source)s.",
                 first=paper_vote.undo_asked_by,

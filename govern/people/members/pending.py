@@ -24,7 +24,7 @@ from govern.people.members.models import (
     Member,
     StatusChange,
 )
-from govern.people.members.queries.applications import NEEDS_ANSWER
+from govern.people.members.queries.applications import NEEDS_ANSWER, NEEDS_VOTE
 from govern.people.members.queries.licences import LOOKS_AHEAD, STAFF_LOOKS_AHEAD, ends_by
 from govern.people.members.rules.status import ON_THE_ROLL, MemberStatus
 
@@ -128,15 +128,9 @@ def _applications() -> Iterator[PendingItem]:
 @build_once
 def _select_applications() -> Select[*tuple[Any, ...]]:
     """Select the applications in which the next step is the secretariat's."""
-    needs_vote = and_(Application.outcome == "", Application.vote_id.is_(None))
-    appeal_needs_vote = and_(
-        Application.appealed_on.is_not(None),
-        Application.appeal_vote_id.is_(None),
-        Application.appeal_outcome == "",
-    )
     return (
         select(Application.id, Application.name, Application.number, Application.answer_on, Application.appealed_on)
-        .where(Application.withdrawn_on.is_(None), or_(needs_vote, NEEDS_ANSWER, appeal_needs_vote))
+        .where(or_(NEEDS_VOTE, NEEDS_ANSWER))
         .order_by(Application.id)
     )
 

@@ -1,12 +1,11 @@
 """Drafting the editions of a standard, and putting them to the vote."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, Actor
+from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -14,10 +13,7 @@ from govern.kernel.messages import ngettext
 from govern.people.bodies.queries import get_body_by_id
 from govern.services.attachments.queries import read_paper
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_department_by_id, in_cluster_language, today_here
-from govern.standards.actions.files import copy_file
-from govern.standards.actions.reminders import count_soon
-from govern.standards.actions.standards import found_standard
+from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.standards.models import Edition, Standard
 from govern.standards.queries.amendments import list_threatened
 from govern.standards.queries.documents import find_edition_paper
@@ -28,16 +24,13 @@ from govern.standards.queries.revisions import text_to_store
 from govern.standards.queries.stated_numbers import StatedNumbers, read_stated_numbers
 from govern.standards.rules.blocks import read_blocks, without_asides
 from govern.standards.rules.clauses import read_clauses
-from govern.standards.rules.codes import parts_of
 from govern.standards.rules.faults import lacks_source
 from govern.standards.rules.reading import Reading
 from govern.standards.rules.revision_notes import without_notes
-from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_assembly_profile, find_profile_for, find_profile_in_force
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
 from govern.voting.votes.actions.preparing import prepare_vote
-from govern.voting.votes.models import Decision, Motion, Vote
-from govern.voting.votes.queries.main_document import find_main_paper
+from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.figures import split
@@ -218,26 +211,3 @@ def update_reviewers(actor: Actor, standard: Standard) -> None:
         if subjects != stored:
             words = split(motion.text).words
             revise_motion(actor, motion, title=motion.title, text=words, mover=motion.mover, subjects=subjects)
-
-
-def enter_adopted(decision: Decision, vote: Vote, _profile: RuleProfile, subjects: Sequence[SubjectDraft]) -> None:
-    """When a motion on a standard is adopted, enter it in the register, unless it was drafted there already."""
-    subject = next((subject for subject in subjects if subject.kind == "standard"), None)
-    if subject is None or not decision.takes_effect:
-        return
-    count_soon(f"decision:{decision.id}")
-    code, label = parts_of(subject.code)
-    courses = list_courses(today_here())
-    same_name = [course for course in courses if course.standard.code == code and course.edition.label == label]
-    if any(course.vote is not None and course.vote.id == vote.id for course in same_name):
-        return
-    if same_name:
-        # Another text has this label already.
-        label = f"{label}-{vote.id}"
-    standard = db.session.scalar(db.select(Standard).where(Standard.code == code))
-    if standard is None:
-        reviewers = [get_department_by_id(department_id) for department_id in subject.shares]
-        standard = found_standard(SYSTEM, code=code, title=subject.title, reviewers=reviewers)
-    edition = draft_edition(SYSTEM, standard, label=label, text=get_motion(vote.motion_id).text)
-    edition.motion_id = vote.motion_id
-    copy_file(SYSTEM, edition, find_main_paper(vote.motion_id, edition.text))

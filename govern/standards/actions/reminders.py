@@ -13,7 +13,6 @@ from sqlalchemy import delete, select
 
 from govern.database import Folded
 from govern.extensions import db
-from govern.kernel.actor import Actor
 from govern.kernel.messages import shown
 from govern.people.bodies.queries import list_bodies
 from govern.people.bodies.rules import BodyKind
@@ -79,13 +78,6 @@ def follow_register(decision: Decision, act: RegisterAct) -> None:
     """Count again if the decision had adopted an edition, so that Home asks only for answers that are due."""
     if any(course.decision is decision for course in list_courses(today_here())):
         count_soon(f"register:{act.id}")
-
-
-def follow_annulment(_actor: Actor, decision: Decision, _reason: str) -> list[str]:
-    """Count again if the decision had adopted an edition, because the one before it is then back."""
-    if any(course.decision is decision for course in list_courses(today_here())):
-        count_soon(f"annulled:{decision.id}")
-    return []
 
 
 def remind_members(arguments: Mapping[str, Any]) -> Finish:

@@ -14,10 +14,10 @@ from govern.kernel.messages import pgettext
 from govern.people.bodies.queries import get_body_by_id
 from govern.services.cluster.queries import list_departments, today_here
 from govern.services.deletions.routes import deletion_page
+from govern.standards.actions.adoption import take_back_vote
 from govern.standards.actions.documents import NewDocument, bring_document
 from govern.standards.actions.editions import check_ready, draft_edition, put_to_vote, update_reviewers
 from govern.standards.actions.files import copy_file
-from govern.standards.actions.on_paper import take_back_vote
 from govern.standards.actions.revising import bring_text, discard_revision, set_number_and_start, write_draft
 from govern.standards.actions.standards import change_standard, delete_edition, deletion_of_edition, name_standard
 from govern.standards.forms.editions import EditionForm

@@ -44,6 +44,7 @@ from govern.voting.secret_ballots.queries.boxes import find_box, list_holders
 from govern.voting.votes.actions.closing import end_undecided
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.advice import is_advice
+from govern.voting.votes.queries.matters import MatterKind
 from govern.voting.votes.queries.roll import Opening
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.ballots import BallotPaper
@@ -91,9 +92,11 @@ class Options:
         return {"contest": contest_to_dict(asked.frozen, result, lot_of(asked.contest))}
 
 
-def fill_seats(decision: Decision, vote: Vote, _profile: RuleProfile, _subjects: Sequence[SubjectDraft]) -> None:
-    if vote.kind is VoteKind.OPTIONS:
-        seat_winners(SYSTEM, decision)
+COUNTED_ELECTION = MatterKind(
+    is_about=lambda vote, _subjects: vote.kind is VoteKind.OPTIONS,
+    carry_out=lambda settlement: seat_winners(SYSTEM, settlement.decision),
+    undo=unseat_winners,
+)
 
 
 def follow_up(decision: Decision, vote: Vote, _profile: RuleProfile, _subjects: Sequence[SubjectDraft]) -> None:
@@ -139,13 +142,6 @@ def check_further(vote: Vote, planned: Opening) -> None:
         earlier = get_vote(earlier.follows_id)
     if is_advice(earlier):
         raise RuleBrokenError(_("The previous ballot was only advisory. Create a new election."))
-
-
-def empty_seats(actor: Actor, decision: Decision, _reason: str) -> Sequence[str]:
-    """End the appointments that rest on an annulled election, and return a sentence for each."""
-    if get_vote(decision.vote_id).kind is not VoteKind.OPTIONS:
-        return []
-    return unseat_winners(actor, decision)
 
 
 def check_seats(vote: Vote, planned: Opening) -> None:

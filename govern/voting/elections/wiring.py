@@ -11,14 +11,13 @@ from govern.voting.elections.actions.declining import decline_refused_seat
 from govern.voting.elections.actions.opening import freeze_contest
 from govern.voting.elections.actions.preparing import forget_addresses
 from govern.voting.elections.handlers import (
+    COUNTED_ELECTION,
     Options,
     check_further,
     check_key_holders,
     check_room,
     check_seats,
     drop_further,
-    empty_seats,
-    fill_seats,
     follow_up,
 )
 from govern.voting.elections.holdings import list_holdings
@@ -31,7 +30,7 @@ from govern.voting.elections.queries.tenures import is_any_elected
 from govern.voting.elections.routes import marking
 from govern.voting.elections.routes.blueprint import bp
 from govern.voting.votes.rules.lifecycle import VoteKind
-from govern.voting.votes.signals import annulled, before_opening, declared, kind_pages, opened, settled, vote_kinds
+from govern.voting.votes.signals import annulled, before_opening, declared, kind_pages, matter_kinds, opened, vote_kinds
 
 
 def register(app: Flask) -> None:
@@ -40,9 +39,9 @@ def register(app: Flask) -> None:
     kind_pages.fill(app, {VoteKind.OPTIONS: marking.PAGES})
     before_opening.connect(app, check_further, check_room, check_key_holders, check_seats)
     opened.connect(app, freeze_contest)
-    settled.connect(app, fill_seats)
+    matter_kinds.fill(app, {"counted_election": COUNTED_ELECTION})
     declared.connect(app, follow_up)
-    annulled.connect(app, empty_seats, drop_further)
+    annulled.connect(app, drop_further)
     daily_jobs.fill(app, {"elections.forget_addresses": forget_addresses})
     duties.connect(app, list_candidacies)
     checks.connect(app, *CHECKS)

@@ -410,7 +410,7 @@ class Decision(CorrectableTitle, Model):
 class PaperDecision(Model):
     """A decision taken outside Govern, as it was entered. The register reads it; govern.paper_decisions writes it.
 
-    ``draft_kind`` and ``draft_id``: what it puts in force, or "" and 0. ``ended_on``: the first day on which it no
+    ``draft_kind`` and ``draft_id``: its matter, or "" and 0. ``ended_on``: the first day on which it no
     longer applied. ``decision_id``: its place in the register, from its confirmation until it is undone.
     """
 

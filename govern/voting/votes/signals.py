@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from govern.voting.votes.queries.dossiers import DossierSection
     from govern.voting.votes.queries.exports import Exported
     from govern.voting.votes.queries.kinds import Kind
+    from govern.voting.votes.queries.matters import MatterKind
     from govern.voting.votes.queries.roll import Opening
     from govern.voting.votes.queries.room import Amendments, Carrier
     from govern.voting.votes.queries.subjects import SubjectLine
@@ -29,18 +30,6 @@ if TYPE_CHECKING:
     from govern.voting.votes.routes.for_others import VotingForOthers
     from govern.voting.votes.routes.page_parts import DraftLink, KindPages, PagePart, SecretPages
     from govern.voting.votes.routes.wording import Notation
-
-
-class WaitingDraft(NamedTuple):
-    """A draft that has no vote yet, and the page on which its adoption on paper is entered.
-
-    ``prepare`` gives it a vote, under the rule of its ``purpose``, that the minutes of a meeting can settle.
-    """
-
-    title: str
-    href: str
-    purpose: str
-    prepare: Callable[[Actor], Vote] | None = None
 
 
 before_settling: Signal[[Motion, Sequence[SubjectDraft], Sequence[SubjectDraft]], None] = Signal()
@@ -52,8 +41,6 @@ before_notice: Signal[[Motion], Sequence[str]] = Signal()
 """Asks for the faults of a text, one sentence for each; notice and opening wait until there are none."""
 undeclared_ties: Signal[[Sequence[SubjectDraft]], Sequence[Tie]] = Signal()
 """Asks who has a conflict of interest in these subjects without having declared it."""
-needs_count: Signal[[Sequence[SubjectDraft]], bool] = Signal()
-"""Asks whether a motion on these subjects must be counted by Govern, so that minutes alone cannot settle it."""
 fixes_words: Signal[[Sequence[SubjectDraft]], bool] = Signal()
 """Asks whether adopting a motion on these subjects has an effect that its words cannot change."""
 
@@ -80,10 +67,10 @@ opened: Signal[[Actor, Vote, Opening, str], None] = Signal()
 declared: Signal[[Decision, Vote, RuleProfile, Sequence[SubjectDraft]], object] = Signal()
 """A decision is declared, or confirmed in the minutes of a meeting (``decision.recorded``).
 
-It may be advice. Whatever gives a result its effect listens to ``settled``.
+It may be advice. What a result does to its matter is in ``matter_kinds``.
 """
 settled: Signal[[Decision, Vote, RuleProfile, Sequence[SubjectDraft]], object] = Signal()
-"""Sent before ``declared`` for a result that binds, whatever its outcome."""
+"""A decision binds, whatever its outcome and wherever it was taken, unless that was before Govern was set up."""
 advised: Signal[[Decision, Vote, Sequence[SubjectDraft]], object] = Signal()
 """Sent in its place for advice, so that what waited for the vote can go to another one."""
 amendment_decided: Signal[[Decision, Vote], None] = Signal()
@@ -97,9 +84,11 @@ act_entered: Signal[[Decision, RegisterAct], None] = Signal()
 told_in_force: Signal[[Decision], Mapping[User, Appointment | None]] = Signal()
 """Asks who else hears that the subject of a decision is in force, in the same form."""
 annulled: Signal[[Actor, Decision, str], Sequence[str]] = Signal()
-"""A decision is annulled, for this reason; a receiver returns what it did, in sentences."""
+"""A decision is annulled, for this reason; a receiver returns what it did, in sentences. See also ``matter_kinds``."""
 replaced_editions: Slot[Callable[[date], Mapping[int, str]]] = Slot()
 """Returns, by the key of each decision whose edition of a standard is replaced on a day, the later one's number."""
+matter_kinds: KeyedSlot[str, MatterKind] = KeyedSlot()
+"""Every kind of matter, by the name that decisions on paper store."""
 vote_kinds: KeyedSlot[VoteKind, Kind] = KeyedSlot()
 """Every kind of vote but motions."""
 secret_tally: Slot[SecretTally] = Slot()
@@ -121,8 +110,6 @@ secret_pages: Slot[SecretPages] = Slot()
 """The pages of secret votes."""
 draft_links: Signal[[], DraftLink] = Signal()
 """Asks each feature where its kind of motion is drafted."""
-waiting_drafts: Signal[[], Sequence[WaitingDraft]] = Signal()
-"""Asks each feature for its drafts that a meeting may have adopted on paper."""
 title_links: KeyedSlot[str, PagePart] = KeyedSlot()
 """What is shown under the title of every vote, by the feature's name."""
 opening_parts: KeyedSlot[str, PagePart] = KeyedSlot()

@@ -31,6 +31,8 @@ from govern.voting.votes.actions.recounts import compare_counts
 from govern.voting.votes.actions.reminders import ballots_waiting, begin_call
 from govern.voting.votes.actions.renaming import follow_body_name
 from govern.voting.votes.handlers.earlier_advice import ADVICE_TO_CHECK
+from govern.voting.votes.handlers.fee_scales import FEE_SCALE
+from govern.voting.votes.handlers.rule_changes import RULE_CHANGE
 from govern.voting.votes.holdings import list_holdings
 from govern.voting.votes.pending import VOTES_AT_RISK, list_pending_items
 from govern.voting.votes.queries import checks as checks_queries
@@ -40,7 +42,7 @@ from govern.voting.votes.queries.premises import premise_of_being_open, premise_
 from govern.voting.votes.queries.text_checks import TEXT_CHECKS
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.wording import add_filters
-from govern.voting.votes.signals import announced, opened
+from govern.voting.votes.signals import announced, matter_kinds, opened
 
 
 def register(app: Flask) -> None:
@@ -60,6 +62,7 @@ def register(app: Flask) -> None:
     rare_items.fill(app, VOTES_AT_RISK)
     daily_jobs.fill(app, {"votes.compare_counts": compare_counts, "votes.follow_voters": follow_voters})
     readable_votes.fill(app, closed_votes)
+    matter_kinds.fill(app, {"rule": RULE_CHANGE, "tariff": FEE_SCALE})
     drafter.fill(app, draft_with_motion)
     checks.connect(app, *checks_queries.CHECKS, *TEXT_CHECKS, check_present)
     vote_links.fill(app, VOTE_LINKS)

@@ -5,12 +5,12 @@ from datetime import timedelta
 from govern.demo.founding import World
 from govern.demo.membership import apply, set_criteria
 from govern.demo.people import APPLICANT, FINANCE
-from govern.people.members.actions.applications import complete, examine, propose, tell_applicant
+from govern.people.members.actions.admitting import propose
+from govern.people.members.actions.applications import complete, examine, tell_applicant
 from govern.people.members.actions.licences import add_licence
 from govern.people.members.models import Application
 from govern.people.members.queries.applications import list_answers, list_applications
 from govern.people.members.rules.admission import Finding
-from tests.support.long_story.texts import ADMISSION
 
 
 def plan(world: World) -> None:
@@ -53,7 +53,7 @@ def _examine(world: World) -> None:
 
 def put_to_the_board(world: World) -> int:
     """The motion and the vote on the applicant; returns the vote's key."""
-    return propose(world.staff(), _bright_arch(), text=ADMISSION)
+    return propose(world.staff(), _bright_arch())
 
 
 def _answer(world: World) -> None:

@@ -60,7 +60,7 @@ def send_duplicate_warning(application: Application, newer: Application, address
 def send_answer(application: Application, address: str, appeal_on: date | None) -> None:
     """Mail the answer; a refusal comes with its reasons and, if there is one, the last day to appeal."""
     cluster = get_cluster()
-    key = f"application-answered:{application.id}"
+    key = f"application-answered:{application.id}:{application.vote_id}"
     if application.outcome != ADMITTED:
         note_told_by(f"{REFUSAL_TOPIC}{application.id}", "applicant", application.number, [key])
     with translated_for():
@@ -100,7 +100,7 @@ def send_appeal_outcome(application: Application) -> None:
         else:
             outcome = Outcome(_("The assembly has upheld the refusal. This is final."), good=False)
         queue_mail(
-            key=f"application-appeal:{application.id}",
+            key=f"application-appeal:{application.id}:{application.appeal_vote_id}",
             to=application.email,
             subject=_("Your application to %(cluster)s", cluster=cluster.name),
             text=[outcome, Facts(_facts(application))],

@@ -1,7 +1,6 @@
 """From an application to a member, or to a refusal with reasons and an appeal."""
 
 from collections.abc import Callable, Mapping
-from datetime import date
 
 from sqlalchemy import select
 
@@ -10,45 +9,29 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
-from govern.people.members import signals
-from govern.people.members.actions.application_mails import (
-    send_answer,
-    send_appeal_outcome,
-    send_duplicate_warning,
-    send_receipt,
-)
-from govern.people.members.actions.licences import add_licence
-from govern.people.members.actions.register import add_member, add_site, report_units
-from govern.people.members.models import Application, ApplicationAnswer, Category, Member
+from govern.people.members.actions.application_mails import send_answer, send_duplicate_warning, send_receipt
+from govern.people.members.models import Application, ApplicationAnswer, Category
 from govern.people.members.queries.applications import (
     REFUSAL_TOPIC,
     find_appeal_period,
-    find_application,
     is_for_assembly,
     list_answers,
     list_criteria,
 )
 from govern.people.members.queries.membership import get_by_laws
-from govern.people.members.queries.register import next_code
 from govern.people.members.rules.admission import (
-    ADMITTED,
-    REFUSED,
-    AdmissionMotion,
     ApplicationState,
     Finding,
     appeal_by,
     check_appeal,
-    check_findings,
     check_reasons,
     check_state,
-    motion_text,
     state_of,
 )
-from govern.people.members.rules.status import MemberStatus
 from govern.people.members.rules.units import check_units
 from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
-from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
+from govern.services.cluster.queries import today_here
 from govern.services.jobs.actions.submissions import find_made, note_made
 from govern.services.notifications.actions.notices import begin_notice
 from govern.tariffs.years import add_months
@@ -170,99 +153,6 @@ def complete(actor: Actor, application: Application) -> None:
     record(actor, "application.completed", "application", application.id, after={"on": application.completed_on})
 
 
-def propose(actor: Actor, application: Application, *, text: str = "", title: str = "") -> int:
-    """Put a complete, examined application to the vote of the body that admits, and return the id of that vote."""
-    check_state(state_of(application), ApplicationState.COMPLETE)
-    findings = [(answer.criterion.question, answer.finding, answer.reason) for answer in list_answers(application.id)]
-    check_findings(findings)
-    # The motion becomes part of the record, so it is in the cluster's language and not in that of the person acting.
-    with translated_for():
-        text = text or motion_text(
-            application.name,
-            application.category.name,
-            application.licence,
-            findings,
-            number=application.number,
-            answer_on=application.answer_on,
-            by_assembly=is_for_assembly(application),
-        )
-    title = title or in_cluster_language(_("Admission of %(name)s", name=application.name))
-    motion = AdmissionMotion(number=application.number, name=application.name, title=title, text=text, appeal=False)
-    application.vote_id = signals.admission_proposer.get()(actor, motion)
-    application.proposed_on = today_here()
-    db.session.flush()
-    record(actor, "application.proposed", "application", application.id, after={"vote": application.vote_id})
-    return application.vote_id
-
-
-def conclude(  # noqa: PLR0913 - the facts of a declared result
-    actor: Actor, application: Application, *, outcome: str, decision: str, on: date, appeal: bool
-) -> None:
-    """Apply the declared result of a vote: "adopted" admits, "rejected" refuses, anything else decides nothing.
-
-    ``decision``: the number of the decision. ``appeal``: it was the assembly's vote on an appeal.
-    """
-    if outcome not in {"adopted", "rejected"}:
-        # Without its vote the application can be proposed again, as after a missed quorum.
-        if appeal:
-            application.appeal_vote_id = None
-        else:
-            application.vote_id = None
-            application.proposed_on = None
-        db.session.flush()
-        record(actor, "application.undecided", "application", application.id, after={"decision": decision})
-        return
-
-    result = ADMITTED if outcome == "adopted" else REFUSED
-    if appeal:
-        application.appeal_outcome = result
-        application.appeal_decision = decision
-        application.appeal_decided_on = on
-    else:
-        application.outcome = result
-        application.decision = decision
-        application.decided_on = on
-    if result == ADMITTED:
-        application.member_id = _admit(actor, application, on).id
-    db.session.flush()
-    # The board's decision is not mailed here: the secretariat adds the reasons first, in ``tell_applicant``.
-    if appeal:
-        send_appeal_outcome(application)
-    after = {"outcome": result, "decision": decision, "on": on, "appeal": appeal, "member": application.member_id}
-    record(actor, "application.decided", "application", application.id, after=after)
-
-
-def _admit(actor: Actor, application: Application, on: date) -> Member:
-    """Create the member that the applicant becomes, with its site, licence and units.
-
-    It is only admitted so far, and becomes active once its first dues are paid.
-    """
-    member = add_member(
-        actor,
-        code=next_code(),
-        name=application.name,
-        category=application.category,
-        joined_on=None,
-        status=MemberStatus.ADMITTED,
-        website=application.website,
-        email=application.email,
-        address=application.address,
-        street=application.street,
-        postcode=application.postcode,
-        town=application.town,
-        country=application.country,
-        tax_number=application.tax_number,
-    )
-    address = ", ".join(application.postal.lines)
-    add_site(actor, member, name=application.name, address=address, inside_territory=application.inside_territory)
-    if application.licence:
-        add_licence(actor, member, number=application.licence)
-    if application.units is not None:
-        evidence = in_cluster_language(_("Application %(number)s", number=application.number))
-        report_units(actor, member, year=on.year, units=application.units, evidence=evidence, reported_on=on)
-    return member
-
-
 def change_applicant(actor: Actor, application: Application, *, name: str, contact: str, email: str) -> None:
     """Put right who applies, until the board is asked. The log gets no contact details, which must stay erasable."""
     check_state(state_of(application), ApplicationState.RECEIVED, ApplicationState.COMPLETE)
@@ -320,54 +210,9 @@ def appeal(actor: Actor, application: Application, *, grounds: str) -> None:
     record(actor, "application.appealed", "application", application.id, after={"grounds": application.appeal_grounds})
 
 
-def propose_appeal(actor: Actor, application: Application) -> int:
-    """Put the appeal to the vote of the assembly, and return the id of that vote."""
-    check_state(state_of(application), ApplicationState.APPEALED)
-    if application.appeal_vote_id is not None:
-        raise RuleBrokenError(_("This appeal is already before the assembly."))
-    text = in_cluster_language(
-        _(
-            "The assembly admits %(name)s, overturning the board's refusal of %(day)s.\n\nThe board's reasons: "
-            "%(reasons)s\n\nThe applicant's grounds: %(grounds)s",
-            name=application.name,
-            day=application.decided_on,
-            reasons=application.reasons,
-            grounds=application.appeal_grounds,
-        )
-    )
-    title = in_cluster_language(_("Appeal by %(name)s", name=application.name))
-    proposal = AdmissionMotion(application.number, application.name, title, text, appeal=True)
-    application.appeal_vote_id = signals.admission_proposer.get()(actor, proposal)
-    db.session.flush()
-    record(
-        actor, "application.appeal_proposed", "application", application.id, after={"vote": application.appeal_vote_id}
-    )
-    return application.appeal_vote_id
-
-
 def withdraw(actor: Actor, application: Application) -> None:
     """Record that the applicant has taken the application back. That is possible until it is put to the vote."""
     check_state(state_of(application), ApplicationState.RECEIVED, ApplicationState.COMPLETE)
     application.withdrawn_on = today_here()
     db.session.flush()
     record(actor, "application.withdrawn", "application", application.id)
-
-
-def hand_on_application(vote_id: int, further_id: int) -> None:
-    """Let the application that waited for a vote wait for the one that repeats it."""
-    for column in (Application.vote_id, Application.appeal_vote_id):
-        db.session.execute(db.update(Application).where(column == vote_id).values({column: further_id}))
-
-
-def conclude_by_vote(  # noqa: PLR0913 - the facts of a declared vote
-    actor: Actor, number: str, *, vote_id: int, outcome: str, decision: str, on: date
-) -> None:
-    """Apply a declared vote to the application with this ``number``, if that is the vote it waits for."""
-    application = find_application(number)
-    if application is None:
-        return
-    state = state_of(application)
-    if state is ApplicationState.APPEALED and application.appeal_vote_id == vote_id:
-        conclude(actor, application, outcome=outcome, decision=decision, on=on, appeal=True)
-    elif state is ApplicationState.PROPOSED and application.vote_id == vote_id:
-        conclude(actor, application, outcome=outcome, decision=decision, on=on, appeal=False)

@@ -19,6 +19,12 @@ REFUSAL_TOPIC = "refusal:"
 _refusal_failed = and_(Application.appealed_on.is_(None), reached_nobody(REFUSAL_TOPIC, Application.id))
 NEEDS_ANSWER = and_(Application.outcome != "", or_(Application.told_on.is_(None), _refusal_failed))
 """Condition: the board has decided, and the secretariat has yet to tell the applicant."""
+_first_needs_vote = and_(Application.outcome == "", Application.vote_id.is_(None))
+_appeal_needs_vote = and_(
+    Application.appealed_on.is_not(None), Application.appeal_vote_id.is_(None), Application.appeal_outcome == ""
+)
+NEEDS_VOTE = and_(Application.withdrawn_on.is_(None), or_(_first_needs_vote, _appeal_needs_vote))
+"""Condition: the application, or its appeal, is not before a body yet."""
 
 
 class AppealPeriod(NamedTuple):

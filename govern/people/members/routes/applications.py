@@ -9,6 +9,7 @@ from werkzeug.wrappers import Response
 
 from govern.config import address
 from govern.kernel.actor import Actor
+from govern.people.members.actions import admitting
 from govern.people.members.actions import applications as actions
 from govern.people.members.forms.applications import (
     FINDING_NAMES,
@@ -151,13 +152,13 @@ def complete_application(application: Application) -> Response:
 @bp.post("/applications/<int:application_id>/propose")
 @allow(may_manage_members, application=load)
 def propose_application(application: Application) -> Response:
-    return _step(application, actions.propose, _("The motion and the vote have been drafted."))
+    return _step(application, admitting.propose, _("The motion and the vote have been drafted."))
 
 
 @bp.post("/applications/<int:application_id>/propose-appeal")
 @allow(may_manage_members, application=load)
 def propose_appeal(application: Application) -> Response:
-    return _step(application, actions.propose_appeal, _("The appeal has been put to the assembly."))
+    return _step(application, admitting.propose_appeal, _("The appeal has been put to the assembly."))
 
 
 @bp.post("/applications/<int:application_id>/withdraw")

@@ -23,26 +23,17 @@ from govern.people.members.queries.register import on_the_roll
 from govern.second_person import check_second_person
 from govern.services.attachments.queries import describe_papers
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
+from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Outcome, Quote
-from govern.voting.bylaws.actions.versions import ProfileDraft, draft_version
 from govern.voting.bylaws.models import PaperVote, RuleProfile
 from govern.voting.bylaws.queries.paper_votes import lock_paper_vote
-from govern.voting.bylaws.queries.profiles import find_latest_version, text_of_version
+from govern.voting.bylaws.queries.profiles import find_latest_version
 from govern.voting.bylaws.rules.choices import ProfileStatus
 
 MINUTES = "paper_vote"
 """The kind of place on which the minutes hang."""
-
-
-def enter_rule(actor: Actor, draft: ProfileDraft) -> PaperVote:
-    """Draft a version of a rule that waits for the second person."""
-    profile = draft_version(actor, draft)
-    check_latest(profile)
-    title = in_cluster_language(_("Voting rule: %(name)s", name=profile.name))
-    return enter(actor, PaperVote(profile_id=profile.id, title=title, text=text_of_version(profile)), draft.source)
 
 
 def check_latest(profile: RuleProfile, day: date = date.max) -> None:
@@ -81,18 +72,8 @@ def minutes_mark(vote: PaperVote) -> str:
     return digest(describe_papers(MINUTES, vote.id))
 
 
-def confirm(
-    actor: Actor,
-    vote: PaperVote,
-    *,
-    seen: str | None = None,
-    kept_by: Body | None = None,
-    also_told: Sequence[User] = (),
-) -> None:
-    """Bring what was entered into force, as the second person, and tell the members.
-
-    ``seen``: a ``minutes_mark``. ``kept_by``: the body that keeps the decision to itself; only its people are told.
-    """
+def confirm(actor: Actor, vote: PaperVote, *, seen: str | None = None) -> None:
+    """Vouch for what was entered, as the second person. ``seen``: a ``minutes_mark``."""
     check_second_person(actor.user_id, vote.entered_by_id)
     vote = _settle(actor, vote)
     minutes = describe_papers(MINUTES, vote.id)
@@ -102,6 +83,7 @@ def confirm(
     if seen is not None and seen != minutes_mark(vote):
         raise RuleBrokenError(_("The minutes have changed since you opened this page. Check them again."))
     vote.confirmed = True
+    # An entry of an earlier release may name its rule or tariff itself, and gets no place in the register.
     if vote.profile_id is not None:
         profile = db.session.get_one(RuleProfile, vote.profile_id)
         check_latest(profile)
@@ -109,8 +91,6 @@ def confirm(
     elif vote.tariff_draft_id is not None:
         put_in_force(SYSTEM, db.session.get_one(TariffDraft, vote.tariff_draft_id), adopted_by=vote.source)
     record(actor, "paper_vote.confirmed", "paper_vote", vote.id, after={"title": vote.title, "papers": minutes})
-    if not vote.earlier:
-        _tell_members(vote, kept_by, also_told)
 
 
 def refuse(actor: Actor, vote: PaperVote) -> None:
@@ -165,8 +145,8 @@ def list_people_to_tell(kept_by: Body | None, also_told: Sequence[User] = ()) ->
     return list(readers.values())
 
 
-def _tell_members(vote: PaperVote, kept_by: Body | None, also_told: Sequence[User]) -> None:
-    for reader in list_people_to_tell(kept_by, also_told):
+def tell_members(vote: PaperVote, readers: Sequence[Reader]) -> None:
+    for reader in readers:
         user = reader.user
         with translated_for(user):
             message = _(

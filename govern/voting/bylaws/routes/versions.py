@@ -20,7 +20,7 @@ from govern.services.cluster.queries import in_cluster_language, today_here, use
 from govern.services.cluster.rules.settings import Extra
 from govern.voting.bylaws import signals
 from govern.voting.bylaws.actions.names import correct_rule_name
-from govern.voting.bylaws.actions.paper_votes import check_latest, enter_rule
+from govern.voting.bylaws.actions.paper_votes import check_latest
 from govern.voting.bylaws.actions.versions import ProfileDraft, adopt_on_paper, copy_version, draft_version
 from govern.voting.bylaws.forms.bylaw import AdoptionForm, BylawForm, RuleNameForm, bylaw_form, start_data
 from govern.voting.bylaws.forms.parameters import read_parameters
@@ -352,12 +352,11 @@ def _adopt(draft: ProfileDraft, adoption: str) -> str:
             )
         )
         return url_for("votes.index", view="prepared")
-    if adoption == "recorded":
+    # Only another decision can replace a rule that a vote adopted.
+    if adoption == "recorded" or find_voted_rule(draft.code, draft.body.id, draft.terms.purpose):
         version = draft_version(actor(), draft)
         check_latest(version)
         return url_for("paper_votes.new", kind="rule", draft=version.id)
-    if find_voted_rule(draft.code, draft.body.id, draft.terms.purpose):
-        return url_for("paper_votes.show", paper_vote_id=enter_rule(actor(), draft).id)
     profile = adopt_on_paper(actor(), draft)
     # It would otherwise lose, without a word, to a version that begins later.
     check_latest(profile, max(today_here(), profile.in_force_from))

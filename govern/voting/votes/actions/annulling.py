@@ -10,10 +10,10 @@ from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.services.notifications.rules.shape import Item, Listing, Outcome, Quote
-from govern.voting.bylaws.actions.versions import drop_adopted_by
 from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.votes import signals
 from govern.voting.votes.actions import mails
+from govern.voting.votes.actions.matters import undo_effect
 from govern.voting.votes.actions.register import store_end
 from govern.voting.votes.models import Annulment, Decision
 from govern.voting.votes.queries.register import list_done_by
@@ -41,11 +41,11 @@ def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulmen
 
 
 def annul(
-    actor: Actor, decision: Decision, *, reason: str, miscounted: bool = False, corrected: bool = False
+    actor: Actor, decision: Decision, *, reason: str, miscounted: bool = False, silently: bool = False
 ) -> Annulment:
     """Annul a result and undo what it brought into force. The caller has locked the vote and checked the actor.
 
-    ``corrected``: a decision has just taken its place, whose email says so.
+    ``silently``: another email says so, such as that of the decision which has just taken its place.
     """
     vote = get_vote(decision.vote_id)
     reason = reason.strip()
@@ -54,11 +54,12 @@ def annul(
     # Asked first, because it depends on what the decision has brought into force.
     readers = signals.result_readers.get()(decision)
     vote.annulled_at = clock.now()
-    # By-laws that it adopted lapse, decisions that it replaced come back, and other packages undo their part. Each step
-    # returns sentences on what it did.
-    effects = [*drop_adopted_by(decision.number), *_end_acts_of(actor, decision)]
+    # Decisions that it replaced come back, and other packages undo their part. Each step returns sentences.
+    effects = _end_acts_of(actor, decision)
     for effects_elsewhere in signals.annulled.send(actor, decision, reason):
         effects += effects_elsewhere
+    # Last, because a task that this gives must not be cancelled with the decision's own.
+    effects = undo_effect(actor, decision) + effects
     # The record is kept in the cluster's language; each mail says the same in its reader's.
     stored_effects = [in_cluster_language(effect) for effect in effects]
     annulment = Annulment(
@@ -74,7 +75,7 @@ def annul(
     record(actor, "decision.annulled", "decision", decision.id, after=after)
 
     # Nobody has been emailed the result of an amendment, or a miscount that is put right before the meeting ends.
-    if corrected or not decision.numbered or (miscounted and any(signals.miscounted.send(decision))):
+    if silently or not decision.numbered or (miscounted and any(signals.miscounted.send(decision))):
         return annulment
 
     def write() -> mails.Letter:

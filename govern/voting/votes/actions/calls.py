@@ -6,7 +6,7 @@ from govern.kernel.actor import SYSTEM
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.members.actions.applications import hand_on_application
+from govern.people.members.actions.admitting import hand_on_application
 from govern.services.attachments.actions import carry_papers
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language

@@ -15,12 +15,12 @@ from govern.services.audit.rules.heads import public_bytes
 from govern.services.cluster.actions import continue_numbering, draw_number
 from govern.services.cluster.queries import get_cluster
 from govern.services.jobs.actions.periodic import do_each
-from govern.voting.bylaws.actions.versions import settle_draft
 from govern.voting.bylaws.queries.profiles import get_profile, terms_of
 from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.bylaws.rules.days import last_moment
 from govern.voting.votes import signals
 from govern.voting.votes.actions.calls import plan_next_call
+from govern.voting.votes.actions.matters import give_effect
 from govern.voting.votes.models import Ballot, BallotReason, Certificate, Decision, Vote
 from govern.voting.votes.queries.advice import is_advice
 from govern.voting.votes.queries.certificates import certificate_document, hash_verdict
@@ -120,9 +120,7 @@ def carry_out(decision: Decision, vote: Vote, day: date) -> None:
     if decision.advisory:
         signals.advised.send(decision, vote, subjects)
     else:
-        # This does nothing for the usual motion, which carries no by-law.
-        settle_draft(vote.motion_id, decision.number, adopted_on=day if decision.outcome == ADOPTED else None)
-        signals.settled.send(decision, vote, profile, subjects)
+        give_effect(decision, vote, day)
     signals.declared.send(decision, vote, profile, subjects)
 
 

@@ -4,7 +4,6 @@ from datetime import date
 
 from govern.extensions import db
 from govern.finance.dues.actions.tariffs import fix_draft
-from govern.finance.dues.handlers.decisions import TARIFF
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.tariff_corrections import list_corrected_years
 from govern.finance.dues.queries.tariff_wording import text_of_correction, text_of_draft
@@ -13,7 +12,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.bodies.queries import list_bodies
 from govern.people.bodies.rules import BodyKind
-from govern.people.members.actions.applications import hand_on_application
+from govern.people.members.actions.admitting import hand_on_application
 from govern.services.attachments.actions import carry_papers
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.actions.versions import ProfileDraft, carry_version, draft_version, renew_draft
@@ -23,12 +22,13 @@ from govern.voting.votes import signals
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Motion, Subject, Vote
+from govern.voting.votes.queries.matters import Wording
 from govern.voting.votes.queries.proposals import rule_for_bylaws
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, lock_motion
 from govern.voting.votes.rules.figures import split
 from govern.voting.votes.rules.lifecycle import VoteState
-from govern.voting.votes.rules.subjects import SubjectDraft
+from govern.voting.votes.rules.subjects import TARIFF, SubjectDraft
 
 ENDED = {VoteState.WITHDRAWN, VoteState.DECLARED}
 
@@ -54,20 +54,22 @@ def propose_tariff(actor: Actor, draft: TariffDraft) -> Vote:
     if running := _find_running(draft):
         return running
     rule = _get_rule_for_tariffs(today_here())
+    return prepare_vote(actor, move_tariff(actor, draft), rule)
+
+
+def describe_tariff(draft: TariffDraft) -> Wording:
     if list_corrected_years(draft.from_year):
         title = _("Correction of the fee scale for %(year)s", year=draft.from_year)
-        text = text_of_correction(draft)
-    else:
-        title = _("Adoption of %(name)s", name=draft.name)
-        text = text_of_draft(draft)
-    motion = draft_motion(
-        actor,
-        title=in_cluster_language(title),
-        text=text,
-        mover="",
-        subjects=[SubjectDraft(TARIFF, str(draft.id), draft.name)],
-    )
-    return prepare_vote(actor, motion, rule)
+        return Wording(in_cluster_language(title), text_of_correction(draft))
+    return Wording(in_cluster_language(_("Adoption of %(name)s", name=draft.name)), text_of_draft(draft))
+
+
+def move_tariff(actor: Actor, draft: TariffDraft) -> Motion:
+    """Draft the motion that adopts a tariff, which from now on stays as it is."""
+    fix_draft(actor, draft)
+    wording = describe_tariff(draft)
+    subject = SubjectDraft(TARIFF, str(draft.id), draft.name)
+    return draft_motion(actor, title=wording.title, text=wording.text, mover="", subjects=[subject])
 
 
 def _get_rule_for_tariffs(day: date) -> RuleProfile:

@@ -6,7 +6,6 @@ from datetime import date
 from sqlalchemy import or_, select, union
 
 from govern.extensions import db
-from govern.finance.dues.handlers.decisions import TARIFF
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.declarations import find_voted_tariff
 from govern.kernel.errors import RuleBrokenError
@@ -23,7 +22,7 @@ from govern.voting.votes.models import Decision, Motion, Subject, Vote
 from govern.voting.votes.queries.motions import count_versions
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import votes_of
-from govern.voting.votes.rules.subjects import SubjectDraft
+from govern.voting.votes.rules.subjects import TARIFF, SubjectDraft
 
 Proposed = RuleProfile | TariffDraft | Application
 FIXED_WORDING = _(
@@ -121,7 +120,7 @@ def check_proposal(vote: Vote, motion: Motion, subjects: Sequence[SubjectDraft],
             )
         )
     if isinstance(proposed, TariffDraft):
-        _check_tariff_body(proposed, get_body_by_id(rule.body_id))
+        check_tariff_body(proposed, get_body_by_id(rule.body_id))
     if isinstance(proposed, RuleProfile):
         needed = rule_for_bylaws(proposed.code, day)
         if needed.code != rule.code:
@@ -133,7 +132,7 @@ def check_proposal(vote: Vote, motion: Motion, subjects: Sequence[SubjectDraft],
             )
 
 
-def _check_tariff_body(draft: TariffDraft, body: Body) -> None:
+def check_tariff_body(draft: TariffDraft, body: Body) -> None:
     """Refuse to let ``body`` vote on a tariff that would replace one which another body has adopted by vote.
 
     The assembly may replace any.

@@ -24,13 +24,13 @@ from sqlalchemy.orm import aliased, joinedload
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.dues.handlers.decisions import TARIFF
 from govern.finance.dues.models import Tariff, TariffDraft
 from govern.voting.bylaws.models import RuleDraft, RuleProfile
 from govern.voting.bylaws.rules.choices import ProfileStatus
 from govern.voting.votes import signals
 from govern.voting.votes.models import Decision, PaperDecision, RegisterAct, Subject, Vote
 from govern.voting.votes.rules.decisions import PRECEDENCE, TAKES_EFFECT, ActKind, standing_act
+from govern.voting.votes.rules.subjects import TARIFF
 
 
 @dataclass(frozen=True, slots=True)

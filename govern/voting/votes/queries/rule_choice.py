@@ -8,21 +8,28 @@ from sqlalchemy import exists, select
 from govern.extensions import db
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
+from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import choose_for, find_profile_for, get_profile, list_in_force, purpose_of
-from govern.voting.bylaws.queries.statutes import are_statutes_confirmed
+from govern.voting.bylaws.queries.statutes import ADMISSION, are_statutes_confirmed
 from govern.voting.bylaws.rules.purposes import find_named_purpose
+from govern.voting.bylaws.rules.roll import BY_HEADS
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.calls import find_call
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.figures import BUDGET_LINE
-from govern.voting.votes.rules.subjects import SubjectDraft
+from govern.voting.votes.rules.subjects import ACCOUNTS, TARIFF, SubjectDraft
 
 PURPOSE_OF_SUBJECT = {"standard": "standard", BUDGET_LINE: "budget", "admission": "admission"}
 OF_ANY_BODY = frozenset({"admission", "election"})
 """A rule for these binds only its own body: the assembly hears appeals, and a board elects its own officers."""
+APPEAL = "admission-appeal"
+"""The code of the voting rule for an appeal against a refusal."""
+MOVABLE = {"standard": "standard", BUDGET_LINE: "budget", TARIFF: TARIFF}
+"""The purposes, by the kind of their subject, whose prepared vote goes to the assembly only for want of a choice."""
 
 
 def purposes_of(vote: Vote, subjects: Sequence[SubjectDraft] | None = None) -> set[str]:
@@ -94,6 +101,53 @@ def propose_rule(purpose: str, day: date, body_id: int | None = None) -> RulePro
     if purpose == "election" and meant:
         return meant[0] if len(meant) == 1 else None
     return choose_for(purpose, of_body) or choose_for("ordinary", of_body)
+
+
+def find_rule_for_matter(purpose: str, body: Body, rules: Sequence[RuleProfile]) -> RuleProfile | None:
+    """Return the rule under which ``body`` decides a matter, or None if it may not. ``rules``: all that are in force.
+
+    A matter for which no body has a rule of its own is ordinary business of the assembly or the board.
+    """
+    if purpose in {ADMISSION, APPEAL}:
+        rule = find_admission_rule(purpose, rules)
+        return rule if rule and rule.body_id == body.id else None
+    of_body = [rule for rule in rules if rule.body_id == body.id]
+    if own := choose_for("budget" if purpose == TARIFF else purpose, of_body):
+        return own
+    may_decide = {BodyKind.ASSEMBLY} if purpose == ACCOUNTS else {BodyKind.ASSEMBLY, BodyKind.BOARD}
+    if body.kind not in may_decide or choose_for(purpose, rules):
+        return None
+    return choose_for("ordinary", of_body)
+
+
+def get_rule_for_matter(purpose: str | None, body: Body, title: str) -> RuleProfile:
+    """Return the same for today, or refuse. Without a ``purpose`` the matter stays with the body that has it."""
+    rule = find_rule_for_matter(purpose, body, list_in_force(today_here())) if purpose else None
+    if rule is None:
+        raise RuleBrokenError(_("Under your voting rules, %(title)s must be adopted by a different body.", title=title))
+    return rule
+
+
+def find_admission_rule(code: str, rules: Sequence[RuleProfile]) -> RuleProfile | None:
+    """Return the cluster's own rule for ``ADMISSION`` or ``APPEAL``, or else the ordinary one of the body that decides.
+
+    Unless the statutes say otherwise, the board admits members and the assembly hears appeals.
+    """
+    if own := next((rule for rule in rules if rule.code == code), None):
+        return own
+    deciding_body = BodyKind.ASSEMBLY if code == APPEAL else BodyKind.BOARD
+    of_body = [rule for rule in rules if rule.body.kind is deciding_body]
+    if entered := choose_for("admission", of_body):
+        return entered
+    fitting = [rule for rule in of_body if rule.counting == BY_HEADS]
+    return choose_for("ordinary", fitting) or min(fitting, key=lambda rule: rule.code, default=None)
+
+
+def find_movable_purpose(vote: Vote) -> str | None:
+    """Return the purpose of a prepared vote that another body may still take over, because nobody has had notice."""
+    if keeps_its_rule(vote):
+        return None
+    return next((MOVABLE[each.kind] for each in subjects_of(vote.motion_id) if each.kind in MOVABLE), None)
 
 
 def doubt_rule(title: str, chosen: RuleProfile, day: date) -> str:

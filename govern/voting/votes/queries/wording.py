@@ -119,12 +119,20 @@ def read_text(motion: Motion, text: str) -> tuple[str, list[SubjectDraft]]:
 def faults_of(motion: Motion) -> list[str]:
     """What must be put right in the text first; each sentence says where."""
     faults = [fault for found in signals.before_notice.send(motion) for fault in found]
+    return faults + _list_missing_files(motion)
+
+
+def _list_missing_files(motion: Motion) -> list[str]:
     document = document_of(motion.text)
-    if document and find_main_paper(motion.id, motion.text) is None:
-        faults.append(
-            _("The file %(name)s has been removed. Edit the text and upload the file again.", name=document.name)
-        )
-    return faults
+    if document is None or find_main_paper(motion.id, motion.text) is not None:
+        return []
+    return [_("The file %(name)s has been removed. Edit the text and upload the file again.", name=document.name)]
+
+
+def check_document(motion: Motion) -> None:
+    """Refuse a motion whose file is gone. Words that a meeting has decided on are not checked for other faults."""
+    if faults := _list_missing_files(motion):
+        raise InputError(faults)
 
 
 def check_wording(motion: Motion) -> None:

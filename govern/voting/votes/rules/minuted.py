@@ -39,6 +39,7 @@ class Shortfall(StrEnum):
     NOTICE = "notice"
     QUORUM = "quorum"
     NOTICE_UNKNOWN = "notice_unknown"
+    WORDING_UNKNOWN = "wording_unknown"
     QUORUM_UNKNOWN = "quorum_unknown"
     ATTENDANCE = "attendance"
 
@@ -47,6 +48,7 @@ SHORTFALLS = {
     Shortfall.NOTICE: _("The decision was taken without the required notice."),
     Shortfall.QUORUM: _("The decision was taken without a quorum."),
     Shortfall.NOTICE_UNKNOWN: _("Govern has no record of the notice."),
+    Shortfall.WORDING_UNKNOWN: _("The item was in the notice, but Govern has no record that this wording was sent."),
     Shortfall.QUORUM_UNKNOWN: _("Govern could not check the quorum."),
     Shortfall.ATTENDANCE: _("The attendance list was changed later, and is no longer consistent with this decision."),
 }

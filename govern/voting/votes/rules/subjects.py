@@ -6,6 +6,11 @@ from dataclasses import dataclass, field
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 
+TARIFF = "tariff"
+"""The kind of the subject that names the draft of a fee scale. Its code is the draft's id."""
+ACCOUNTS = "accounts"
+"""The kind of the subject that names the annual accounts."""
+
 
 @dataclass(frozen=True, slots=True)
 class SubjectDraft:
