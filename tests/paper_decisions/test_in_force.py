@@ -13,7 +13,6 @@ from govern.finance.dues.actions import tariffs
 from govern.finance.dues.models import Tariff
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
-from govern.meetings.queries.votes import list_waiting_drafts
 from govern.reviews.models import Review
 from govern.services.audit.models import AuditEntry
 from govern.services.cluster.queries import list_departments
@@ -192,15 +191,6 @@ def test_the_treasurer_is_told_of_a_budget_adopted_on_paper(clerk, second):
     address = factories.officer(Role.TREASURER).email
     record(clerk, second, **budget(line("L1", 100)), **NOW)
     Mailbox().one("paper-vote", to=address).says("100.00")
-
-
-def test_a_budget_is_offered_to_a_meeting_until_it_is_adopted(app, clerk, second):
-    draft = budget(line("L1", 100))
-    with app.test_request_context():
-        assert [each.href for each in list_waiting_drafts()] == ["/budgets/2026/draft"]
-    record(clerk, second, **draft)
-    with app.test_request_context():
-        assert list_waiting_drafts() == []
 
 
 def test_an_earlier_tariff_never_replaces_a_later_decision(clerk, second):

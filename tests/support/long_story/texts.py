@@ -9,10 +9,3 @@ ASSOCIATE_CLASS = flow(
 part of their category's dues for at most three years, take part in meetings, and have one vote after their first full
 year."""
 )
-
-ADMISSION = flow(
-    """The board admits Bright Arch Dental Studio (5 chairs, licence CL-0260) as a member of category CLI.
-
-It meets the published criteria of article 6. Membership begins when the joining fee and the first half-year's dues are
-paid."""
-)
