@@ -20,6 +20,9 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
+from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.confirmers import list_waiting_decisions
+from govern.meetings.queries.meetings import get_meeting
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import get_user
@@ -48,8 +51,11 @@ from govern.voting.votes.rules.lifecycle import Choice as Ballot
 from tests.support import factories as make
 from tests.support.cases import APPEAL, PANEL, PDF, on, undertaking, upload
 from tests.support.commitments import adopt
+from tests.support.decided import confirm
 from tests.support.edits import post_seen
+from tests.support.facts_page import Facts
 from tests.support.ownership import same_owner
+from tests.support.paper import record
 
 pytestmark = pytest.mark.ci
 
@@ -328,6 +334,32 @@ def test_an_exclusion_is_moved_from_the_report_and_the_member_is_heard_without_a
         [change] = list_changes(cluster.members["clinic"])
         assert (change.status, change.reason, change.document) == ("excluded", "C-2026-001", "2026-001")
         assert (db.session.query(Case).count(), case.row.waits_for, case.page("clinic").status_code) == (1, "", 200)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("way", ["minutes", "paper"])
+def test_an_exclusion_that_is_recorded_is_carried_out_by_its_case(cluster, way):
+    _voting(cluster)
+    cluster.add_colleague()
+    office = cluster.client("office")
+    case = cluster.complain().hear().rule(5).accept().publish()
+    assert "matter" not in office.get("/votes/on-paper/new").text.partition("<main")[2]
+    matter = f"vote-{case.do('office', 'propose').row.vote_id}"
+    day = clock.now().date()
+    if way == "paper":
+        record(office, cluster.client("colleague"), matter=matter, decided_on=day, minutes=b"Excluded.")
+    else:
+        form = {"body": cluster.assembly, "title": "Assembly", "day": day, "starts": "0:05", "ends": "0:30"}
+        office.post("/meetings/record", data=form | {"text": "The clinic is excluded."})
+        facts = Facts(office, 1)
+        facts.press("present")
+        facts.mark("Decision", "The clinic", heading="Exclusion", outcome="unanimous", matter=matter)
+        facts.send(chaired=next(line.id for line in list_attendance(1) if "Rival" in line.name), not_secret="y")
+        assert list(list_waiting_decisions(get_meeting(1))[0].checked.result.recused) == ["Clinic House"]
+        assert confirm(cluster.client("rival"), 1).status_code == 303
+    assert list_changes(cluster.members["clinic"]) == []
+    case.do("office", "exclude")
+    assert [change.status for change in list_changes(cluster.members["clinic"])] == ["excluded"]
 
 
 @pytest.mark.slow

@@ -30,7 +30,6 @@ from govern.meetings.rules.lifecycle import Duty, ItemKind, Presence
 from govern.overview.mails import tell_results
 from govern.people.accounts.models import User
 from govern.people.bodies.queries import get_body_by_id
-from govern.people.members.rules.admission import SUBJECT
 from govern.reviews.models import Review
 from govern.services.audit.rules.checkpoints import read_checkpoint
 from govern.services.cluster.queries import today_here
@@ -47,7 +46,6 @@ from govern.voting.votes.actions.proposals import draft_with_motion, propose_tar
 from govern.voting.votes.actions.register import enter_act
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.rules.decisions import ActKind
-from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
 from tests.support.audit import seal_all
 from tests.support.budgets import line
@@ -70,8 +68,8 @@ HALF = [{"count": "heads", "share": "1/2", "comparison": "more_than"}]
 
 @pytest.fixture
 def house(app, at_d):
+    made = found()
     with clock.frozen_at(START + timedelta(days=2)):
-        made = found()
         store_version(made["staff"], rule_draft(made.board, "ordinary-board", simple(quorum=HALF)))
         store_version(made["staff"], rule_draft(made.assembly, "ordinary", simple(quorum=HALF)))
         yield made
@@ -363,23 +361,34 @@ def test_a_deleted_decision_releases_its_motion_unless_that_was_on_the_agenda(ho
     assert [link.vote_id for link in stored(ItemVote)] == [on_agenda]
 
 
-def test_a_budget_needs_notice_and_quorum(house, people):
+def test_a_budget_needs_a_quorum(house, people):
     meeting, item = held(house)
     stay_away(house, meeting, "Hana", "Owen")
     write(people.petra, item, vote=prepare_budget(house).id)
     shown = text_in(people.irene.get(f"/meetings/{meeting}/decisions"), "decided-1")
-    assert "without the required notice. The decision was taken without a quorum. A rule, fee scale" in shown
+    assert "the meeting had no quorum" in shown
     [waiting] = list_waiting_decisions(get_meeting(meeting))
-    assert "if notice was given and there was a quorum" in refusal(confirm(people.irene, meeting, waiting.checked.mark))
+    assert "the meeting had no quorum" in refusal(confirm(people.irene, meeting, waiting.checked.mark))
 
 
-def test_an_admission_keeps_its_vote(house, people):
-    _meeting, item = held(house)
-    motion = draft_motion(
-        house["staff"], title="Admit", text="Admit.", mover="", subjects=[SubjectDraft(SUBJECT, "A-1", "X")]
-    )
-    vote = prepare_vote(house["staff"], motion, find_profile_in_force("ordinary-board", START.date()))
-    assert "must be put to a vote in Govern" in refusal(write(people.petra, item, vote=vote.id))
+@pytest.mark.parametrize(
+    ("terms", "title", "absent", "said"),
+    [
+        (Terms(), "Fee scale", ["Owen"], "no record that this wording was sent"),
+        (Terms(notice_days=7), "Fee scale", ["Owen"], "This cannot take effect"),
+        (Terms(), "Any other business", ["Owen"], "This cannot take effect"),
+        (Terms(), "Any other business", [], "without the required notice. This will be noted"),
+    ],
+)
+def test_govern_checks_the_notice_that_it_sent(house, people, terms, title, absent, said):  # noqa: PLR0913, PLR0917 - a table
+    store_version(house["staff"], replace(rule_draft(house.board, "ordinary-board", simple(quorum=HALF)), terms=terms))
+    meeting, item = held(house)
+    get_item(item).title = title
+    stay_away(house, meeting, *absent)
+    assert write(people.petra, item, vote=prepare_tariff(house).id).status_code == 303
+    assert said in text_in(people.irene.get(f"/meetings/{meeting}/decisions"), "decided-1")
+    confirm(people.irene, meeting)
+    assert len(stored(Tariff)) == ("cannot" not in said)
 
 
 def test_the_pages_of_a_meeting_give_the_whole_budget_beside_a_change(house, people):

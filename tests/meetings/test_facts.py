@@ -221,7 +221,7 @@ def test_billing_points_to_a_decision_on_dues_until_a_fee_scale_names_it(small_c
     adopt_document(secretary, FLAT_FEE, from_year=2026, adopted_by="Asamblea")
     draft = f"/dues/tariffs/drafts/{save_draft(secretary, FLAT_FEE, from_year=2027).id}"
     facts = with_decision(small_cluster, "Se aprueba aumentar las cuotas 10% a partir de 2027.")
-    facts.send()
+    facts.send(**{html.fromstring(facts.page().text).xpath("//select[contains(@name, '-matter')]/@name")[0]: "none"})
     confirm(small_cluster.chair.client(), 1)
     number = stored(Decision)[0].number
     assert leads_to(facts.client.get("/dues/years/2027"), f"/decisions/{number}", "dues-decisions")

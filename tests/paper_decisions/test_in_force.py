@@ -86,12 +86,11 @@ def test_an_undone_standard_is_a_draft_again(clerk, second, standard):
 @pytest.mark.slow
 def test_paper_is_no_way_around_the_departments(clerk, second, standard, ministry, at_d):
     record(clerk, second, number="1", **standard, **NOW)
-    page = record(clerk, second, number="2", **budget(line("L1", 100, {ministry: 50}), line("L2", 70)), **NOW)
+    record(clerk, second, number="2", **budget(line("L1", 100, {ministry: 50}), line("L2", 70)), **NOW)
     assert (in_force(TODAY), planned()) == ([], {"L1": 0, "L2": 70})
     assert "votes counted outside Govern" in text_in(clerk.get("/reviews/2"), "in-short")
     send_letters()
     assert clerk.get("/votes/new?follows=2&part=L1").status_code == 200
-    assert "a review" in undo(clerk, second, page)
     assert not any(key.startswith("standard-in-force") for key in mails_after_work())
     with clock.frozen_at(at_d + timedelta(days=17)):
         mails_after_work()

@@ -85,7 +85,7 @@ def test_an_application_is_admitted_by_the_boards_vote(app, house):
     assert browse(app, house).post(f"/members/applications/{key}/answer", data={"reasons": ""}).status_code == 303
     received = db.session.scalar(select(Mail.text).where(Mail.key == f"application-received:{key}"))
     assert f"Answer due by: {messages.shown(answer_on)}" in received
-    assert "has been admitted" in db.session.scalar(select(Mail.text).where(Mail.key == f"application-answered:{key}"))
+    assert "has been admitted" in db.session.scalar(select(Mail.text).where(Mail.key.like("application-answered:%")))
     assert "Membership begins" in visitor.get(address).text
 
 

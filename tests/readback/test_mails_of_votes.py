@@ -11,6 +11,8 @@ from govern.finance.dues.actions.invoicing import charge_costs
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.overview.mails import LONGEST_WORDS, tell_results
+from govern.paper_decisions.actions.entering import enter_decision
+from govern.paper_decisions.rules import NewDecision
 from govern.people.accounts.actions.leaving import see_off
 from govern.people.accounts.queries.leaving import get_person
 from govern.people.accounts.rules.appointments import Awaits
@@ -21,8 +23,7 @@ from govern.services.audit.queries.heads import find_latest_head
 from govern.services.audit.rules.checkpoints import read_checkpoint
 from govern.services.cluster.queries import today_here
 from govern.services.jobs.actions.queue import run_due
-from govern.voting.bylaws.actions.paper_votes import enter_rule
-from govern.voting.bylaws.actions.versions import ProfileDraft
+from govern.voting.bylaws.actions.versions import ProfileDraft, draft_version
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.discussion.actions.comments import dispose_comment, write_comment
 from govern.voting.discussion.queries.forum import get_forum
@@ -247,7 +248,8 @@ def test_a_vote_on_paper(lite_app, house):
     given = {"counting": "heads", "opening_days": 21, "review_days": 15, "in_force_from": date(2027, 1, 1)}
     rule = story.simple("2/3", "at_least")
     draft = ProfileDraft(code="rule", name="Statutes", body=house.assembly, rule=rule, source="Minutes 7/26", **given)
-    vote = enter_rule(house.staff, draft)
+    matter = {"draft_kind": "rule", "draft_id": draft_version(house.staff, draft).id}
+    vote = enter_decision(house.staff, NewDecision(house.assembly.id, today_here(), "7/26", **matter))
     page, words = f"/votes/on-paper/{vote.id}", vote.text
     second = factories.staff("Samir Okoye").id
     petra = lite_app.test_client().as_user(house.staff_user, "staff")
@@ -256,7 +258,7 @@ def test_a_vote_on_paper(lite_app, house):
     assert samir.post(f"{page}/confirm", data=minutes_seen(page)).status_code == 303
     mail = Mailbox().one("paper-vote", to=house.to["M01"])
     assert mail.outcomes == ["Decided on paper: Voting rule: Statutes"]
-    mail.says("Petra Lund", "Samir Okoye", "Minutes 7/26", words)
+    mail.says("Petra Lund", "Samir Okoye", "decision 7/26", words)
 
 
 @pytest.mark.reads_back("mail:suspended-notice", "mail:suspended-opening")

@@ -7,14 +7,13 @@ import pytest
 from lxml import html
 
 from govern import database
-from govern.budgets.actions.drafts import save_draft
 from govern.extensions import db
-from govern.kernel.actor import SYSTEM
 from govern.meetings.models import ItemVote
+from govern.meetings.queries.meetings import get_meeting
+from govern.meetings.rules.lifecycle import MinutesState
 from govern.services.cluster.queries import today_here
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.rules.minuted import Shortfall
-from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support.bills import fill
 from tests.support.decided import confirm
 from tests.support.documents import as_upload, care_code, shown_document
@@ -22,8 +21,8 @@ from tests.support.facts_page import Facts
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import stored
 from tests.support.online import adopt_rule
-from tests.support.pages import has, leads_to, refusal
-from tests.support.paper import enter, record, undo
+from tests.support.pages import has, refusal
+from tests.support.paper import enter, record
 from tests.support.revisions import Story
 
 pytestmark = pytest.mark.ci
@@ -55,8 +54,7 @@ def press_adopted(story):
 def record_adoption(story):
     answer = press_adopted(story)
     assert answer.status_code == 303, refusal(answer)
-    assert has(story.office.get("/votes/on-paper/new"), "to-minutes")
-    assert not has(story.office.get(answer.location), "to-minutes")
+    assert has(story.office.get(answer.location), "to-minutes")
     record(
         story.office,
         story.cluster.chair.client(),
@@ -93,12 +91,11 @@ def test_a_vote_with_an_annex_stays(story):
     assert shown_document(story.office, story.vote)[1] == care_code()
 
 
-def minute(story, chosen):
+def minute(story, chosen=None):
     facts = write_up(story)
     facts.press("present")
     key = facts.mark("Decision", "The code", heading="The code")
-    assert "draft motion" in facts.why_refused()
-    facts.send(**{f"{key}-vote": chosen})
+    facts.send(**{f"{key}-matter": chosen or f"standard-{story.course.edition.id}"})
     return facts.meeting
 
 
@@ -109,7 +106,7 @@ def test_the_minutes_put_a_standard_in_force(story, days_of_notice):
         story.announce()
         assert "/on-paper" not in story.page().text
     story.wait(days=(days_of_notice or 0) + 2)
-    meeting = minute(story, story.course.vote.id if days_of_notice else story.draft)
+    meeting = minute(story, f"vote-{story.course.vote.id}" if days_of_notice else None)
     confirm(story.cluster.chair.client(), meeting)
     assert shown_document(story.member, "/standards/CARE")[1] == care_code()
     [decision] = stored(Decision)
@@ -121,38 +118,40 @@ def test_the_minutes_are_no_way_round_a_period_for_comments(story):
     database.set_mode(database.WRITE)
     adopt_rule(story.cluster, purpose="standard", consultation_days=14)
     story.wait(days=2)
-    meeting = minute(story, story.draft)
-    assert (
-        "can only be adopted if notice was given and there was a quorum"
-        in story.office.get(f"/meetings/{meeting}/decisions").text
-    )
+    meeting = minute(story)
+    confirm(story.cluster.chair.client(), meeting)
+    assert "the required notice was not given" in story.office.get(f"/meetings/{meeting}/decisions").text
 
 
-def test_a_board_without_a_rule_for_standards_is_not_asked_about_them(story):
+def test_a_board_is_not_asked_about_standards_that_the_assembly_has_a_rule_for(story):
+    database.set_mode(database.WRITE)
+    adopt_rule(story.cluster, purpose="standard")
     facts = write_up(story, story.cluster.board_id)
     key = facts.mark("Decision", "The code")
     assert f"{key}-text" in facts.page().text
-    assert not html.fromstring(facts.page().text).xpath(f"//select[@name='{key}-vote']")
+    assert not html.fromstring(facts.page().text).xpath(f"//select[@name='{key}-matter']")
 
 
 @pytest.mark.slow
 def test_a_decision_in_the_minutes_is_not_entered_again_on_paper(story):
     story.wait(days=2)
-    meeting = minute(story, 0)
+    meeting = minute(story, "none")
     confirm(story.cluster.chair.client(), meeting)
     minuted = stored(Decision)[0].number
     fields = {"kind": "standard", "draft": story.course.edition.id, "body": story.cluster.assembly_id}
     fields |= {"decided_on": today_here() - timedelta(days=2)}
+    assert "Add the decision to its minutes" in refusal(enter(story.office, number="", **fields))
+    database.set_mode(database.WRITE)
+    get_meeting(meeting).minutes_state = MinutesState.APPROVED
+    db.session.commit()
     for number in (minuted, ""):
         assert minuted in refusal(enter(story.office, number=number, **fields))
-    assert undo(story.office, story.cluster.chair.client(), "/votes/on-paper/1") == ""
-    assert enter(story.office, number="", **fields).status_code == 303
 
 
 @pytest.mark.slow
 def test_a_draft_that_was_chosen_by_mistake_leaves_the_minutes_with_its_decision(story):
     story.wait(days=2)
-    meeting = minute(story, story.draft)
+    meeting = minute(story)
     story.press("/meetings/decided/1/delete")
     assert stored(ItemVote) == []
     assert "was not held" not in story.office.get(f"/meetings/{meeting}/minutes").text
@@ -164,16 +163,7 @@ def test_the_minutes_of_an_earlier_meeting_cannot_replace_a_later_edition(story)
     record_adoption(story)
     story.begin_edition()
     story.bring(care_code(hours=9))
-    meeting = minute(story, story.draft)
-    assert "older decision cannot replace" in story.office.get(f"/meetings/{meeting}/decisions").text
-
-
-def test_the_minutes_lead_to_the_draft_of_a_budget(story):
     facts = write_up(story)
-    facts.mark("Decision", "The code")
-    assert not has(facts.page(), "waiting-drafts")
-    database.set_mode(database.WRITE)
-    fair = SubjectDraft(kind="budget_line", code="L1", title="Fair", own_minor=100)
-    save_draft(SYSTEM, 2027, None, text="As follows.", mover="", subjects=[fair])
-    db.session.commit()
-    assert leads_to(facts.page(), "/budgets/2027/draft", "waiting-drafts")
+    facts.press("present")
+    key = facts.mark("Decision", "The code", heading="The code")
+    assert "older decision cannot" in facts.why_refused(**{f"{key}-matter": f"standard-{story.course.edition.id}"})

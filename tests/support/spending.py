@@ -8,6 +8,7 @@ from govern.kernel.actor import Role
 from govern.reviews.actions.clocks import start_reviews
 from govern.voting.votes.actions.motions import store_subjects
 from govern.voting.votes.models import Motion
+from govern.voting.votes.queries.matters import Settlement
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
 from tests.support.reviews import decide, deliver, on_day
@@ -55,7 +56,7 @@ def change(*lines):
     store_subjects(make.db.session.get_one(Motion, vote.motion_id), lines)
     start_reviews(decision, vote, profile, lines)
     deliver()
-    enter_lines(decision, vote, profile, lines)
+    enter_lines(Settlement(decision, vote, lines, decision.decided_at.date()))
     make.db.session.commit()
 
 

@@ -25,6 +25,7 @@ from govern.kernel.clock import at_local
 from govern.reviews.actions.clocks import start_reviews
 from govern.voting.votes.actions.motions import store_subjects
 from govern.voting.votes.models import Motion
+from govern.voting.votes.queries.matters import Settlement
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories
 from tests.support.banking import IBAN, balances, bring_in, camt, transaction
@@ -125,7 +126,7 @@ class TwoYears:
         store_subjects(db.session.get_one(Motion, vote.motion_id), lines)
         start_reviews(decision, vote, profile, lines)
         deliver()
-        enter_lines(decision, vote, profile, lines)
+        enter_lines(Settlement(decision, vote, lines, decision.decided_at.date()))
 
     def run(self):
         for number in range(26):

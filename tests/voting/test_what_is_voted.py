@@ -29,6 +29,7 @@ from govern.people.members.actions.admitting import propose
 from govern.people.members.actions.applications import complete
 from govern.people.members.models import Application, Member
 from govern.services.attachments.models import Attachment
+from govern.services.cluster.queries import today_here
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.queries.profiles import find_profile_in_force, rule_data
@@ -57,7 +58,8 @@ from tests.support import votes as story
 from tests.support.competition import ticked_for
 from tests.support.edits import opened, post_seen, save
 from tests.support.motions import announced, fields_of
-from tests.support.paper import enter_tariff_unnumbered, minutes_seen
+from tests.support.pages import refusal
+from tests.support.paper import enter, enter_tariff_unnumbered, minutes_seen
 from tests.support.seats import leave
 from tests.support.votes import YES
 
@@ -107,6 +109,15 @@ def send_rule(clerk, threshold, adoption, code="ordinary", **more):
     answer = clerk.post("/votes/rules/new", data=typed | {"in_force_from": "2027-01-01"} | more)
     assert answer.status_code == 303
     return answer
+
+
+def enter_rule(clerk, threshold):
+    """Say that a voted rule's successor is in the statutes, and enter the decision that Govern then asks for."""
+    draft = int(send_rule(clerk, threshold, "paper").location.rpartition("=")[2])
+    with clock.frozen_at(newest(Decision).decided_at):
+        answer = enter(clerk.as_user(1, "staff"), kind="rule", draft=draft, decided_on=today_here())
+    assert answer.status_code == 303, refusal(answer)
+    return answer.location
 
 
 def majority(code="ordinary"):
@@ -265,7 +276,7 @@ def told():
 def test_a_vote_on_paper_takes_its_minutes_and_two_people_and_the_members_are_told(app, house, clerk, second):
     reread(house)
     member = app.test_client().as_user(house.delegates["M01"].id, f"member:{house.members['M01'].id}")
-    page = send_rule(clerk, "3/4", "paper").location
+    page = enter_rule(clerk, "3/4")
     second.post(f"{page}/confirm", data=minutes_seen(page))
     assert majority() == "2/3", "without minutes"
     add_minutes(clerk, newest(PaperVote).id)
@@ -285,7 +296,7 @@ def test_a_vote_on_paper_takes_its_minutes_and_two_people_and_the_members_are_to
 
 @pytest.mark.usefixtures("voted_rule")
 def test_a_vote_on_paper_that_is_taken_back_changes_nothing(clerk, second):
-    page = send_rule(clerk, "1/10", "paper").location
+    page = enter_rule(clerk, "1/10")
     add_minutes(clerk, newest(PaperVote).id)
     clerk.post(f"{page}/refuse")
     second.post(f"{page}/confirm", data=minutes_seen(page))
@@ -322,7 +333,7 @@ def test_a_vote_on_paper_is_not_entered_behind_the_version_that_it_replaces(cler
 
 @pytest.mark.usefixtures("voted_rule")
 def test_the_second_person_confirms_the_minutes_that_it_has_seen(clerk, second):
-    page = send_rule(clerk, "3/4", "paper").location
+    page = enter_rule(clerk, "3/4")
     add_minutes(clerk, newest(PaperVote).id)
     second.post(f"{page}/confirm")
     assert majority() == "2/3", "without a mark, no minutes were seen"
@@ -551,7 +562,7 @@ def state_in_register(number, day):
 @pytest.mark.parametrize("adoption", ["motion", "paper"])
 def test_a_decision_on_a_rule_is_replaced_from_the_day_of_the_next_version(house, clerk, second, adoption):
     first, days = newest(Decision).number, (date(2026, 12, 31), date(2027, 1, 1))
-    page = send_rule(clerk, "3/4", adoption).location
+    page = send_rule(clerk, "3/4", adoption) if adoption == "motion" else enter_rule(clerk, "3/4")
     assert state_in_register(first, LATER) == "effective"
     if adoption == "motion":
         adopted(house, newest(Vote))

@@ -21,7 +21,7 @@ from govern.services.cluster.queries import today_here, translated_for
 from govern.voting.bylaws.queries.profiles import find_profile_for
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
-from govern.voting.votes.queries.votes import get_vote_detail
+from govern.voting.votes.queries.votes import get_any_vote_detail
 from govern.voting.votes.rules.subjects import SubjectDraft
 
 
@@ -88,7 +88,7 @@ def exclude(move: StepInProgress) -> None:
     """Exclude the member from the cluster as of today, as the assembly has decided."""
     case = move.case
     # The procedure offers this step only once the assembly has adopted the exclusion, so vote and decision exist.
-    decision = get_vote_detail(case.vote_id or 0).decision
+    decision = get_any_vote_detail(case.vote_id or 0).decision
     move.entry.about = decision.number if decision else ""
     move_member(
         SYSTEM,

@@ -415,15 +415,14 @@ def _check_shortfalls(checked: CheckedDecision) -> None:
     if Shortfall.QUORUM in result.shortfalls and (result.binds_members or checked.kinds):
         raise RuleBrokenError(_("This cannot take effect, because the meeting had no quorum. Hold a new vote."))
     needs_notice = result.binds_members or any(kind.needs_notice for kind in checked.kinds)
-    # Where every voter came, nobody has missed the decision for want of notice.
-    all_came = checked.attended == len(checked.voters)
-    if Shortfall.NOTICE in result.shortfalls and needs_notice and result.is_adopted and not all_came:
-        raise RuleBrokenError(
-            _(
-                "This cannot take effect, because it was not in the notice in time and some voters were absent. "
-                "Hold a new vote."
-            )
-        )
+    if Shortfall.NOTICE in result.shortfalls and needs_notice and result.is_adopted and not _is_notice_waived(checked):
+        raise RuleBrokenError(_("This cannot take effect, because the required notice was not given. Hold a new vote."))
+
+
+def _is_notice_waived(checked: CheckedDecision) -> bool:
+    """Return whether every voter came. They cannot waive it for those who may comment, or who must be heard."""
+    concerns_others = terms_of(checked.profile).consultation_days or any(kind.is_personal for kind in checked.kinds)
+    return checked.attended == len(checked.voters) and not concerns_others
 
 
 def describe_other_amount(correction: DecisionCorrection) -> str:

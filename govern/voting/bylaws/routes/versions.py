@@ -352,10 +352,13 @@ def _adopt(draft: ProfileDraft, adoption: str) -> str:
             )
         )
         return url_for("votes.index", view="prepared")
-    # Only another decision can replace a rule that a vote adopted.
-    if adoption == "recorded" or find_voted_rule(draft.code, draft.body.id, draft.terms.purpose):
+    voted = find_voted_rule(draft.code, draft.body.id, draft.terms.purpose)
+    if adoption == "recorded" or voted:
         version = draft_version(actor(), draft)
         check_latest(version)
+        if voted and adoption != "recorded":
+            why = _("The rule %(name)s was adopted by a vote. Only another vote can replace it.", name=voted.shown_name)
+            flash_message(why, kind="info")
         return url_for("paper_votes.new", kind="rule", draft=version.id)
     profile = adopt_on_paper(actor(), draft)
     # It would otherwise lose, without a word, to a version that begins later.
