@@ -16,9 +16,14 @@ from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.ledger.actions.periods import close_period
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
+from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.bylaws import list_rules
+from govern.meetings.queries.meetings import get_meeting
 from govern.overview.handlers.accounts import propose_accounts
 from govern.overview.queries.approvals import find_approval
 from govern.overview.queries.register import states_on
+from govern.people.accounts.queries.people import list_seat_holders
+from govern.people.bodies.queries import get_body_by_id
 from govern.people.members.actions.admitting import propose
 from govern.people.members.actions.applications import complete, submit_application
 from govern.people.members.models import Application, Category, Member
@@ -31,7 +36,12 @@ from govern.standards.queries.editions import in_force
 from govern.tasks.models import Task
 from govern.voting.bylaws.actions.versions import copy_version
 from govern.voting.bylaws.queries.profiles import find_profile_in_force
+from govern.voting.elections.actions.nominations import answer_nomination
+from govern.voting.elections.actions.preparing import prepare_contest
+from govern.voting.elections.queries.contests import list_options
+from govern.voting.elections.rules.contests import ContestDraft, Method, OptionDraft, OptionKind, Standing
 from govern.voting.votes.actions.annulling import annul
+from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.actions.proposals import draft_with_motion, propose_tariff
 from govern.voting.votes.models import Decision, Motion, PaperDecision, Vote
@@ -41,10 +51,11 @@ from tests.support.competition import ticked_for
 from tests.support.decided import confirm
 from tests.support.facts_page import Facts
 from tests.support.mailbox import Mailbox
-from tests.support.moving_in import faults_of_check, mails_after_work, stored
-from tests.support.online import press, read_english
+from tests.support.moving_in import faults_of_check, mails_after_work, stored, upload
+from tests.support.online import adopt_rule, press, read_english
 from tests.support.pages import refusal, text_in, to_do
 from tests.support.paper import enter, record, undo
+from tests.support.seats import press as send_card
 
 pytestmark = [pytest.mark.ci, pytest.mark.slow]
 
@@ -186,14 +197,20 @@ class Story:
         write()
         matter.propose()
         vote_id = stored(Vote)[-1].id
-        db.session.commit()
-        press(cluster.secretary, f"/votes/{vote_id}/open", **ticked_for(vote_id), closes_on=today_here() + timedelta(2))
-        voters = [person.client(f"member:{person.member_id}") for person in cluster.delegates]
+        voters = self.delegates()
         if matter.is_for_board:
             voters = [person.client() for person in (cluster.chair, cluster.vice_chair, cluster.treasurer)]
+        self.hold_vote(vote_id, voters, {"choice": "yes" if adopted else "no"})
+
+    def delegates(self):
+        return [person.client(f"member:{person.member_id}") for person in self.cluster.delegates[:7]]
+
+    def hold_vote(self, vote_id, voters, ballot):
+        db.session.commit()
+        last_day = today_here() + timedelta(days=2)
+        press(self.cluster.secretary, f"/votes/{vote_id}/open", **ticked_for(vote_id), closes_on=last_day)
         for voter in voters:
-            answer = voter.post(f"/votes/{vote_id}/ballots", data={"choice": "yes" if adopted else "no"})
-            assert answer.status_code == 303
+            assert voter.post(f"/votes/{vote_id}/ballots", data=ballot).status_code == 303
         Mailbox().take()
         self.stack.enter_context(clock.frozen_at(clock.now() + timedelta(days=4)))
 
@@ -260,7 +277,7 @@ def story(small_cluster):
         yield Story(small_cluster, stack)
 
 
-KINDS = pytest.mark.parametrize("kind", [Standard, Budget, Rule, FeeScale, Admission, Accounts])
+KINDS = pytest.mark.parametrize("kind", [Admission, Standard, Budget, Rule, FeeScale, Accounts])
 WAYS = pytest.mark.parametrize("way", [Story.online, Story.in_minutes, Story.on_paper])
 
 
@@ -290,6 +307,7 @@ def test_adopted_and_undone(story, kind, way):
 
 @WAYS
 @KINDS
+@pytest.mark.repeats("kind")
 def test_rejected(story, kind, way):
     matter = story.draft(kind)
     way(story, matter, adopted=False)
@@ -301,6 +319,64 @@ def test_rejected(story, kind, way):
         story.undo()
         db.session.expire_all()
         assert option(story.office.get("/votes/on-paper/new"), "matter", matter.name) == "admission-1"
+
+
+def elect_online(story, seat_id):
+    cluster = story.cluster
+    write()
+    option = OptionDraft("Gerardo Peña", user_id=cluster.delegates[6].id)
+    contest = ContestDraft(OptionKind.PERSONS, Method.APPROVAL, [option], body_id=cluster.board_id, office_id=seat_id)
+    rule = find_profile_in_force(adopt_rule(cluster, purpose="election", majority="valid"), today_here())
+    write()
+    motion = draft_motion(SYSTEM, title="Secretary", text="We elect.", mover="", subjects=[])
+    vote_id = prepare_contest(SYSTEM, motion, rule, contest).id
+    [candidate] = list_options(vote_id)
+    answer_nomination(SYSTEM, candidate, Standing.ACCEPTED)
+    story.hold_vote(vote_id, story.delegates(), {"mark": candidate.number})
+
+
+def elect_in_minutes(story, seat_id):
+    facts = story.write_up(story.cluster.assembly_id, "Gerardo was elected.")
+    key = facts.mark("Decision", "Gerardo", heading="Election")
+    form = story.office.get(facts.press(f"elected {key}").location, follow_redirects=True)
+    assert (
+        send_card(story.office, form, "form-card", **{f"seat{seat_id}": story.cluster.delegates[6].id}).status_code
+        == 303
+    )
+    facts.send(chaired=next(line.id for line in list_attendance(facts.meeting) if "Patricia" in line.name))
+    Mailbox().take()
+    story.confirm(facts.meeting)
+
+
+def elect_on_paper(story, _seat_id):
+    elected = story.cluster.delegates[6]
+    row = f"{elected.name},Secretario,Consejo Directivo,{today_here()},{elected.email}"
+    upload(story.office, "offices", f"name,office,body,first day,email\n{row}\n")
+    record(story.office, story.chair, kind="election", draft=1, decided_on=today_here(), minutes=b"Elected.")
+
+
+@pytest.mark.parametrize("elect", [elect_online, elect_in_minutes, elect_on_paper])
+def test_an_election_and_undoing_it(story, elect):
+    write()
+    seat_id = factories.seat(get_body_by_id(story.cluster.board_id), 8, "Secretario", is_office=True).id
+    db.session.commit()
+
+    def holders():
+        return [user.name for _term, user in list_seat_holders([seat_id], today_here(), at=clock.now())]
+
+    elect(story, seat_id)
+    assert "delegate" in story.told()
+    assert (register(), holders()) == ([("elected", "effective")], ["Gerardo Peña"])
+    story.wait(days=1)
+    story.undo()
+    assert "delegate" in story.told()
+    assert holders() == []
+
+
+def test_a_rule_does_not_judge_the_meeting_whose_minutes_adopt_it(story):
+    story.in_minutes(story.draft(Rule), adopted=True)
+    assert find_profile_in_force(RULE, today_here()).version == 2
+    assert [rule.version for rule in list_rules(get_meeting(1))] == [1]
 
 
 def test_a_board_decides_three_matters_in_one_set_of_minutes(story):

@@ -114,12 +114,12 @@ def test_the_minutes_put_a_standard_in_force(story, days_of_notice):
 
 
 @pytest.mark.slow
-def test_the_minutes_are_no_way_round_a_period_for_comments(story):
+def test_the_minutes_are_no_way_round_a_period_for_comments_that_govern_began(story):
     database.set_mode(database.WRITE)
     adopt_rule(story.cluster, purpose="standard", consultation_days=14)
-    story.wait(days=2)
-    meeting = minute(story)
-    confirm(story.cluster.chair.client(), meeting)
+    story.announce()
+    story.wait(days=3)
+    meeting = minute(story, f"vote-{story.course.vote.id}")
     assert "the required notice was not given" in story.office.get(f"/meetings/{meeting}/decisions").text
 
 

@@ -7,10 +7,10 @@ from sqlalchemy import exists, select
 
 from govern.extensions import db
 from govern.kernel.texts import fold
-from govern.meetings.models import Meeting
+from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.services.cluster.queries import today_here
-from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.models import RuleDraft, RuleProfile
 from govern.voting.bylaws.queries.profiles import (
     choose_for,
     filter_in_force,
@@ -21,6 +21,7 @@ from govern.voting.bylaws.queries.profiles import (
 )
 from govern.voting.bylaws.queries.statutes import are_statutes_confirmed
 from govern.voting.bylaws.rules.purposes import find_named_purpose
+from govern.voting.votes.models import Vote
 from govern.voting.votes.rules.room import minutes_to_second_call
 
 ORDINARY = "ordinary"
@@ -48,7 +49,7 @@ def first_meeting_lacks_statutes(body_id: int | None = None) -> bool:
 def list_rules(meeting: Meeting, day: date | None = None) -> list[RuleProfile]:
     """Return the rules of the meeting's body that are in force on ``day``, by default that of the meeting."""
     day = day or day_of_meeting(meeting)
-    adopted = list_adopted()
+    adopted = _without_own_changes(meeting, list_adopted(), day)
     rules = _filter_for(meeting, adopted, day)
     if choose_for(ORDINARY, rules) is not None:
         return rules
@@ -60,6 +61,27 @@ def list_rules(meeting: Meeting, day: date | None = None) -> list[RuleProfile]:
         if choose_for(ORDINARY, earliest) is not None:
             return earliest
     return rules
+
+
+def _without_own_changes(meeting: Meeting, adopted: list[RuleProfile], day: date) -> list[RuleProfile]:
+    """Leave out the versions that its own minutes adopt: its other decisions were taken under the old ones."""
+    # Asked first, to spare the statement: such a version begins on the day of the meeting at the earliest.
+    if day != day_of_meeting(meeting) or not any(_begins_anew(rule, day) for rule in adopted):
+        return adopted
+    own_ids = set(
+        db.session.scalars(
+            select(RuleDraft.profile_id)
+            .join(Vote, Vote.motion_id == RuleDraft.motion_id)
+            .join(ItemDecision, ItemDecision.vote_id == Vote.id)
+            .join(AgendaItem, AgendaItem.id == ItemDecision.item_id)
+            .where(AgendaItem.meeting_id == meeting.id)
+        )
+    )
+    return [rule for rule in adopted if rule.id not in own_ids]
+
+
+def _begins_anew(rule: RuleProfile, day: date) -> bool:
+    return rule.in_force_from == day and not rule.is_default
 
 
 def _filter_for(meeting: Meeting, adopted: Sequence[RuleProfile], day: date) -> list[RuleProfile]:

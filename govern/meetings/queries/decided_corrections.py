@@ -130,7 +130,7 @@ def why_not_correctable(decided: ItemDecision) -> str:
     found = db.session.execute(select(has_subject.label("has_subject"), is_relied_on.label("is_relied_on"))).one()
     if found.has_subject or _adopts_more_than_words(decided):
         return _(
-            "Decision %(number)s concerns a rule, fee scale, standard, budget or document, so its wording cannot be "
+            "Decision %(number)s decides on a draft, an application or a document, so its wording cannot be "
             "changed. If the decision is wrong, two people must undo it on the decision's page.",
             number=decision.number,
         )

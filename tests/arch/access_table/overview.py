@@ -18,6 +18,7 @@ TABLE = {
     "overview.accounts_pdf": ("may_read_books", {"secretariat", "treasurer", "auditor"}, {"year_id": 2026}),
     "overview.annex": ("may_read_ledger", {"secretariat", "treasurer", "auditor"}, {"year_id": 2026}),
     "overview.annex_pdf": ("may_read_ledger", {"secretariat", "treasurer", "auditor"}, {"year_id": 2026}),
+    "overview.put_accounts_to_vote": ("may_manage_votes", {"secretariat"}, {"year_id": 2026}),
     "overview.make_annex": ("may_read_ledger", {"secretariat", "treasurer", "auditor"}, {"year_id": 2026}),
     "overview.pack": ("may_read_meeting", EVERYBODY),
     "overview.make_pack": ("may_read_meeting", EVERYBODY),
