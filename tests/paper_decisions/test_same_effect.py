@@ -332,7 +332,7 @@ def elect_online(story, seat_id):
     vote_id = prepare_contest(SYSTEM, motion, rule, contest).id
     [candidate] = list_options(vote_id)
     answer_nomination(SYSTEM, candidate, Standing.ACCEPTED)
-    story.hold_vote(vote_id, story.delegates(), {"mark": candidate.number})
+    story.hold_vote(vote_id, story.delegates(), {"mark": 1})
 
 
 def elect_in_minutes(story, seat_id):
