@@ -95,7 +95,8 @@ class Budget(Matter):
     is_reviewed = True
 
     def draft(self):
-        lines = [line("L1", 100, {self.cluster.ministry_id: 50})]
+        # The ministry's grant is in the income, so it reviews the line without a share of it.
+        lines = [line("L1", 100, {self.cluster.ministry_id: 0})]
         save_draft(SYSTEM, 2027, None, text="As follows.", mover="", subjects=lines)
 
     def propose(self):
@@ -210,7 +211,8 @@ class Story:
         last_day = today_here() + timedelta(days=2)
         press(self.cluster.secretary, f"/votes/{vote_id}/open", **ticked_for(vote_id), closes_on=last_day)
         for voter in voters:
-            assert voter.post(f"/votes/{vote_id}/ballots", data=ballot).status_code == 303
+            answer = voter.post(f"/votes/{vote_id}/ballots", data=ballot)
+            assert answer.status_code == 303, refusal(answer)
         Mailbox().take()
         self.stack.enter_context(clock.frozen_at(clock.now() + timedelta(days=4)))
 
@@ -324,14 +326,14 @@ def test_rejected(story, kind, way):
 def elect_online(story, seat_id):
     cluster = story.cluster
     write()
-    option = OptionDraft("Gerardo Peña", user_id=cluster.delegates[6].id)
-    contest = ContestDraft(OptionKind.PERSONS, Method.APPROVAL, [option], body_id=cluster.board_id, office_id=seat_id)
+    options = [OptionDraft(person.name, user_id=person.id) for person in cluster.delegates[6:8]]
+    contest = ContestDraft(OptionKind.PERSONS, Method.APPROVAL, options, body_id=cluster.board_id, office_id=seat_id)
     rule = find_profile_in_force(adopt_rule(cluster, purpose="election", majority="valid"), today_here())
     write()
     motion = draft_motion(SYSTEM, title="Secretary", text="We elect.", mover="", subjects=[])
     vote_id = prepare_contest(SYSTEM, motion, rule, contest).id
-    [candidate] = list_options(vote_id)
-    answer_nomination(SYSTEM, candidate, Standing.ACCEPTED)
+    for candidate in list_options(vote_id):
+        answer_nomination(SYSTEM, candidate, Standing.ACCEPTED)
     story.hold_vote(vote_id, story.delegates(), {"mark": 1})
 
 
