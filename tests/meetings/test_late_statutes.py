@@ -4,10 +4,14 @@ import lxml.html
 import pytest
 
 from govern.meetings.queries.seal import check_minutes
+from govern.people.accounts.queries.people import list_seat_holders
+from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.actions.versions import adopt_ordinary
+from tests.support.decided import confirm
 from tests.support.edits import opened, save
 from tests.support.pages import has, text_in
 from tests.support.paper_assembly import PaperAssembly
+from tests.support.seats import press
 
 pytestmark = pytest.mark.ci
 
@@ -78,3 +82,23 @@ def test_the_list_leads_to_the_statutes_for_proxies_alone_until_a_decision_is_co
     assert has(hall.get("~/minutes/edit"), "no-second-call")
     hall.confirm()
     assert not has(hall.get("~/minutes/edit"), "no-second-call")
+
+
+def test_an_election_that_lacked_its_quorum_seats_its_winner_after_all(hall):
+    hall.tick("hana", "owen", "grace")
+    hall.close_list()
+    seat_id = hall.house.seats["chair"]
+    with hall.at():
+        form = hall.staff.get(f"/meetings/items/{hall.items[2]}/elected")
+        press(hall.staff, form, "form-card", **{f"seat{seat_id}": hall.house.people["dora"]})
+    hall.circulate()
+    assert "cannot be confirmed" in text_in(hall.get("~/minutes"), "decided-1")
+
+    enter_statutes(hall, second_call="30 0", proxies="1")
+    assert hall.give_proxy("jon", "hana").status_code == 303
+    hall.tick_second_call()
+
+    assert hall.quorum() == (4, 9, 0)
+    with hall.at():
+        assert confirm(hall.client("grace"), hall.key).status_code == 303
+        assert [user.name for _held, user in list_seat_holders([seat_id], today_here())] == ["Dora"]
