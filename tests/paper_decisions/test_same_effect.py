@@ -206,12 +206,12 @@ class Story:
     def delegates(self):
         return [person.client(f"member:{person.member_id}") for person in self.cluster.delegates[:7]]
 
-    def hold_vote(self, vote_id, voters, ballot):
+    def hold_vote(self, vote_id, voters, ballot, box="ballots"):
         db.session.commit()
         last_day = today_here() + timedelta(days=2)
         press(self.cluster.secretary, f"/votes/{vote_id}/open", **ticked_for(vote_id), closes_on=last_day)
         for voter in voters:
-            answer = voter.post(f"/votes/{vote_id}/ballots", data=ballot)
+            answer = voter.post(f"/votes/{vote_id}/{box}", data=ballot)
             assert answer.status_code == 303, refusal(answer)
         Mailbox().take()
         self.stack.enter_context(clock.frozen_at(clock.now() + timedelta(days=4)))
@@ -334,7 +334,7 @@ def elect_online(story, seat_id):
     vote_id = prepare_contest(SYSTEM, motion, rule, contest).id
     for candidate in list_options(vote_id):
         answer_nomination(SYSTEM, candidate, Standing.ACCEPTED)
-    story.hold_vote(vote_id, story.delegates(), {"mark": 1})
+    story.hold_vote(vote_id, story.delegates(), {"mark": 1}, "marks")
 
 
 def elect_in_minutes(story, seat_id):
