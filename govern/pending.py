@@ -71,8 +71,11 @@ class RareItems:
     """To-do items of which there are usually none. One statement asks for all such kinds whether there are any."""
 
     concerns: Callable[[Actor], bool]
-    any_waits: ColumnElement[bool]
-    """The same for everybody on every day. ``list_items`` is called only while it holds."""
+    any_waits: ColumnElement[bool] | Callable[[], ColumnElement[bool]]
+    """The same for everybody on every day. ``list_items`` is called only while it holds.
+
+    A function is called once, when all packages are registered.
+    """
     list_items: Callable[[Actor, date], Iterable[PendingItem]]
 
 
@@ -91,4 +94,5 @@ def list_rare_items(actor: Actor, today: date) -> Iterator[PendingItem]:
 
 @build_once
 def _select_which_wait(sources: tuple[RareItems, ...]) -> Executable:
-    return select(*(source.any_waits for source in sources))
+    conditions = [source.any_waits for source in sources]
+    return select(*(each if isinstance(each, ColumnElement) else each() for each in conditions))

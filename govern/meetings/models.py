@@ -534,7 +534,7 @@ class DocumentTask(Model):
     paragraph: Mapped[str]
 
 
-@certified(without=("asked", "paragraphs", "seats_unchecked"))
+@certified(without=("asked", "paragraphs", "seats_unchecked", "prepared_vote"))
 class ItemDecision(Model):
     """A decision as it is written under an item: a draft until it is confirmed, and has its ``decision``."""
 
@@ -556,6 +556,8 @@ class ItemDecision(Model):
     profile_id: Mapped[int] = mapped_column(ForeignKey("rule_profile.id"))
     # The prepared vote that it settles or, once it is confirmed, the vote behind its decision.
     vote_id: Mapped[int | None] = mapped_column(ForeignKey("vote.id"), unique=True)
+    # That vote was prepared for this draft, and goes again if the choice was a slip.
+    prepared_vote: Mapped[bool] = mapped_column(default=False, server_default=false())
     # JSON: the accounts of all who typed or edited it. The next three columns are about the last of them.
     writers: Mapped[str]
     written_by_id: Mapped[int]

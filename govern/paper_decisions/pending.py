@@ -15,10 +15,10 @@ from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.access import readable_meetings
 from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.decided import IS_DRAFT
-from govern.meetings.queries.matters import list_waiting_matters
+from govern.meetings.queries.matters import any_waits_since, list_waiting_matters
 from govern.meetings.rules.access import may_propose_items
 from govern.meetings.second_person import find_missing_confirmer
-from govern.paper_decisions.queries import LACKS_MINUTES, list_last_recorded
+from govern.paper_decisions.queries import LACKS_MINUTES, LAST_RECORDED_AT, list_last_recorded
 from govern.pending import PendingItem, PendingKind, RareItems
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.queries.profiles import list_in_force
@@ -84,13 +84,16 @@ PASSED_OVER = PendingKind(
 )
 
 
-def list_passed_over(actor: Actor, today: date) -> Iterator[PendingItem]:
+def make_passed_over_items() -> RareItems:
+    """Each application gets its own, because its features say which kinds of draft there are."""
+    return RareItems(may_write_bylaws, lambda: any_waits_since(LAST_RECORDED_AT), _list_passed_over)
+
+
+def _list_passed_over(_actor: Actor, today: date) -> Iterator[PendingItem]:
     """Keep what waits for a body, once a decision of that body has been recorded without naming it."""
-    if not actor.is_staff:
-        return
     matters = [matter for matter in list_waiting_matters() if matter.made_at is not None]
-    last_recorded = list_last_recorded() if matters else []
-    rules = list_in_force(today) if last_recorded else []
+    last_recorded = list_last_recorded()
+    rules = list_in_force(today)
     for matter in matters:
         since = [body for body, recorded_at in last_recorded if matter.made_at and recorded_at >= matter.made_at]
         if any(matter.waits_for(body, rules) for body in since):

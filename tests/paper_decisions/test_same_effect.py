@@ -16,6 +16,8 @@ from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.ledger.actions.periods import close_period
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
+from govern.meetings.actions.agenda import add_minuted_item
+from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.bylaws import list_rules
 from govern.meetings.queries.meetings import get_meeting
@@ -53,7 +55,7 @@ from tests.support.facts_page import Facts
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import faults_of_check, mails_after_work, stored, upload
 from tests.support.online import adopt_rule, press, read_english
-from tests.support.pages import refusal, text_in, to_do
+from tests.support.pages import has, refusal, text_in, to_do
 from tests.support.paper import enter, record, undo
 from tests.support.seats import press as send_card
 
@@ -410,16 +412,53 @@ def test_home_keeps_what_she_did_not_pick_and_she_can_correct_the_choice(story):
 
     def choose(words):
         form = html.fromstring((page := story.office.get("/meetings/decided/1/edit")).text).xpath("//main//form")[-1]
-        data = dict(form.form_values()) | {"matter": option(page, "matter", words), "text": "The dues go up."}
+        data = dict(form.form_values()) | {"matter": option(page, "matter", words)}
         assert story.office.post("/meetings/decided/1/edit", data=data).status_code == 303
 
     choose(matter.name)
     assert draft_page not in to_do(story.office.get("/"))
     choose("Something else")
-    assert "/votes/1" in to_do(story.office.get("/"))
+    assert (draft_page in to_do(story.office.get("/")), stored(Vote)) == (True, [])
     choose(matter.name)
     story.confirm(facts.meeting)
     assert (register(), matter.holds()) == ([("adopted", "effective")], True)
+
+
+@pytest.mark.parametrize("kind", [Admission, Standard, Accounts])
+def test_a_slip_leaves_no_vote_behind(story, kind):
+    matter = story.draft(kind)
+    facts = story.write_up(story.body_of(matter), "Something was decided.")
+    key = facts.mark("Decision", "Something", heading="Something", outcome="unanimous")
+    chosen = option(facts.page(), f"{key}-matter", matter.name)
+    facts.send(**{f"{key}-matter": chosen})
+    assert text_in(story.chair.get("/meetings/1/decisions"), "minuted-1") == "Something was decided."
+    assert story.office.post("/meetings/decided/1/delete").status_code == 303
+    assert (stored(Vote), option(story.office.get("/votes/on-paper/new"), "matter", matter.name)) == ([], chosen)
+    assert faults_of_check() == []
+
+
+@pytest.mark.parametrize("is_on_agenda", [False, True])
+def test_a_competitor_on_the_board_reads_the_minutes_but_not_the_application(story, is_on_agenda):
+    rival = story.cluster.seated_delegate
+    write()
+    hotels = factories.category("HOT", "Hoteles")
+    db.session.get_one(Member, story.cluster.delegates[0].member_id).category_id = hotels.id
+    submit_application(SYSTEM, name="Hotel Nogal", category=hotels, contact="", email="", licence="L-77")
+    facts = story.write_up(story.cluster.board_id, "The hotel was admitted.")
+    where = {"heading": "Admission"}
+    if is_on_agenda:
+        write()
+        Admission(story.cluster).propose()
+        attach_vote(SYSTEM, add_minuted_item(SYSTEM, get_meeting(1), "Admission"), stored(Vote)[0].id)
+        where = {"heading": ""}
+    key = facts.mark("Decision", "The hotel", outcome="unanimous", **where)
+    assert has(facts.page(), "rivals")
+    facts.send(**{f"{key}-matter": option(facts.page(), f"{key}-matter", "Hotel Nogal")})
+    story.confirm(facts.meeting)
+    assert len(stored(Decision)[0].stated.recused) == 1
+    minutes = rival.client(f"seat:{rival.seat_id}").get("/meetings/1/minutes").text
+    assert ("The hotel was admitted." in minutes, "L-77" in minutes) == (True, False)
+    assert "L-77" in story.chair.get("/decisions/2026-001").text
 
 
 def test_paper_leads_to_the_minutes_of_a_meeting_in_govern(story):

@@ -327,6 +327,7 @@ THINGS = {
             "/votes/on-paper/new",
             body="1",
             decided_on=PAST,
+            matter="none",
             title=TYPO,
             text="It opens.",
             document="A",

@@ -30,7 +30,7 @@ from govern.web.navigation import list_filled
 PAGE_STATEMENTS = 25
 PER_PREPARED_VOTE = 35
 """The page that confirms decisions runs all the checks of an opening for each prepared vote that they settle.
-It checks the seats of each written election too."""
+It checks the seats of each written election too. The page beside the minutes works out an applicant's competitors."""
 COUNTED = re.compile(r"\s*(SELECT|INSERT|UPDATE|DELETE|WITH)", re.IGNORECASE)
 
 

@@ -37,7 +37,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.deletions.actions import retire_keys
 from govern.voting.bylaws.queries.profiles import terms_of
-from govern.voting.votes.actions.matters import bring_before
+from govern.voting.votes.actions.matters import bring_before, drop_mistaken_vote
 from govern.voting.votes.actions.preparing import follow
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.matters import PREPARED, MatterKey
@@ -77,11 +77,12 @@ def add_decided(actor: Actor, item: AgendaItem, draft: DecidedDraft) -> ItemDeci
 
 def edit_decided(actor: Actor, decided: ItemDecision, draft: DecidedDraft) -> None:
     lock_draft(decided)
+    vote_before = decided.vote_id
     columns = _to_columns(actor, decided.item, decided, draft)
     meeting = decided.item.meeting
     decided.paragraphs = propose_words(decided, list_latest_for(actor, meeting), list_decided(meeting.id)).paragraphs
     # A chair who only looked at the form and saved it can still confirm.
-    if any(getattr(decided, name) != value for name, value in columns.items()):
+    if vote_before != decided.vote_id or any(getattr(decided, name) != value for name, value in columns.items()):
         write_draft(actor, decided.item, decided, columns, before=in_words(decided))
 
 
@@ -94,8 +95,7 @@ def delete_decided(actor: Actor, decided: ItemDecision) -> None:
 
 
 def drop_draft(actor: Actor, decided: ItemDecision) -> None:
-    if decided.vote is not None:
-        release_vote(actor, decided.item, decided.vote)
+    _give_up_vote(actor, decided)
     # The request to confirm the next draft must not pass for one that has been sent.
     retire_keys(db.metadata.tables[ItemDecision.__tablename__], ItemDecision.id == decided.id)
     slate = drop_slate(decided)
@@ -225,12 +225,14 @@ def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: De
         "inquorate": draft.inquorate,
         "vote_id": None,
     }
-    if decided.vote is not None and draft.matter != MatterKey(PREPARED, decided.vote.id):
-        release_vote(actor, item, decided.vote)
+    if decided.vote_id is not None and draft.matter != MatterKey(PREPARED, decided.vote_id):
+        _give_up_vote(actor, decided)
     if draft.matter is not None:
         vote = _take_vote(actor, item, decided, draft.matter)
         motion = get_motion(vote.motion_id)
         words = {"title": motion.shown_title, "text": motion.text, "mover": motion.mover}
+        if draft.matter.kind != PREPARED:
+            columns["prepared_vote"] = True
         return columns | words | {"vote_id": vote.id, "profile_id": vote.profile_id}
 
     text = draft.text.replace("\r\n", "\n").strip()
@@ -250,6 +252,21 @@ def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: De
         raise RuleBrokenError(_("No voting rule for this decision is in force. Adopt one first."))
     title = " ".join(draft.title.split()) or item.shown_title
     return columns | {"title": title, "text": text, "mover": draft.mover.strip(), "profile_id": rule.id}
+
+
+def _give_up_vote(actor: Actor, decided: ItemDecision) -> None:
+    """Let the matter of a draft wait again, as it did before it was chosen."""
+    vote = decided.vote
+    if vote is None:
+        return
+    release_vote(actor, decided.item, vote)
+    was_prepared_for_it = decided.prepared_vote
+    decided.vote_id = None
+    decided.prepared_vote = False
+    db.session.flush()
+    db.session.expire(decided, ["vote"])
+    if was_prepared_for_it:
+        drop_mistaken_vote(actor, vote)
 
 
 def _find_standing(item: AgendaItem, number: str | None) -> ItemDecision | None:

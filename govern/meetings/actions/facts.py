@@ -153,7 +153,8 @@ def _check_words_kept(mark: ParagraphMark, kept_from: Sequence[str]) -> None:
         raise RuleBrokenError(
             _(
                 "This item is withheld from %(names)s, but its text is in the main document. "
-                "Upload the document without that text, and enter the text separately under the item.",
+                "Upload the document without that text, and enter the text separately under the item. "
+                "Or remove the mark, and select “Add a decision”.",
                 names=list(kept_from),
             )
         )

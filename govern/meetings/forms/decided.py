@@ -69,7 +69,7 @@ class DecidedForm(StatedFiguresForm, MatterForm):
             return
         choices = [SelectChoice("", str(_("No")))]
         for number, decided in earlier.items():
-            words = shorten(decided.text, 80, placeholder=" …")
+            words = shorten(decided.title if decided.result.binds_members else decided.text, 80, placeholder=" …")
             choices.append(SelectChoice(number, f"{number}: {words}" if with_words else number))
         may_correct = any(
             decided.annulled_at or decided.item.minutes_state is MinutesState.CIRCULATED for decided in earlier.values()

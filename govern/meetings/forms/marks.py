@@ -18,7 +18,7 @@ from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.bylaws import find_rule_for_title
 from govern.meetings.queries.decided_checks import list_offered_rules
-from govern.meetings.queries.matters import list_matters_of
+from govern.meetings.queries.matters import WaitingMatter, list_matters_of
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.open_tasks import list_tasks_of_body
 from govern.meetings.rules.document import read_closed_title
@@ -91,8 +91,12 @@ class MarkForms:
         return list_offered_rules(self.meeting)
 
     @cached_property
-    def _matters(self) -> dict[MatterKey, str]:
-        return {matter.key: matter.title for matter in list_matters_of(self.meeting)}
+    def _matters(self) -> dict[MatterKey, WaitingMatter]:
+        return {matter.key: matter for matter in list_matters_of(self.meeting)}
+
+    @property
+    def offers_application(self) -> bool:
+        return any(matter.is_application for matter in self._matters.values())
 
     @cached_property
     def _owners(self) -> Offer:
@@ -113,7 +117,10 @@ class MarkForms:
         title = next((item.title for item in self.items if item.id == form.item.data), form.heading.data or "")
         if not form.rule.data and (meant := find_rule_for_title(title, self.rules)):
             form.rule.data = meant.id
-        form.offer_matters(self._matters)
+        form.offer_matters({key: matter.title for key, matter in self._matters.items()})
+        if form.chosen_matter and not form.item.data:
+            # A vote that is on the agenda has its item.
+            form.item.data = self._matters[form.chosen_matter].item_id or 0
         return form
 
     def for_task(self, prefix: str, typed: MultiDict[str, str]) -> MarkedTaskForm:

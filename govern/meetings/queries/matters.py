@@ -5,13 +5,27 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Integer, Select, String, bindparam, case, cast, exists, literal, null, select, union_all
+from sqlalchemy import (
+    ColumnElement,
+    Integer,
+    Select,
+    String,
+    bindparam,
+    case,
+    cast,
+    exists,
+    literal,
+    null,
+    select,
+    union_all,
+)
 
 from govern.database.statements import build_once, fetch_rows
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.decided import IS_SETTLED
 from govern.meetings.queries.votes import select_taken, select_votes
 from govern.people.bodies.models import Body
+from govern.people.members.rules.admission import SUBJECT
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import PaperVote, RuleProfile
 from govern.voting.bylaws.queries.profiles import list_in_force
@@ -35,6 +49,7 @@ class WaitingMatter:
     """The item of the meeting that holds that vote."""
     made_at: datetime | None
     """None where it needs no reminder."""
+    is_application: bool
 
     def waits_for(self, body: Body, rules: Sequence[RuleProfile]) -> bool:
         """``rules``: all that are in force."""
@@ -57,20 +72,26 @@ def list_waiting_matters(meeting_id: int = 0) -> list[WaitingMatter]:
     for row in fetch_rows(_select_matters(kinds), meeting_id=meeting_id):
         title = row.name if row.kind == PREPARED else str(get_drafts(row.kind).title(row.name))
         key = MatterKey(row.kind, row.id)
-        matters.append(WaitingMatter(key, title, row.purpose, row.body_id, row.item_id, row.made_at))
+        is_application = SUBJECT in {row.kind, row.subject_kind}
+        matters.append(WaitingMatter(key, title, row.purpose, row.body_id, row.item_id, row.made_at, is_application))
     return matters
+
+
+def any_waits_since(moment: ColumnElement[datetime]) -> ColumnElement[bool]:
+    """Return the condition that something which needs a reminder was waiting at that moment, and still is."""
+    matters = _select_matters(tuple(matter_kinds.all())).order_by(None).subquery()
+    return exists().where(matters.c.made_at <= moment)
 
 
 @build_once
 def _select_matters(kinds: tuple[str, ...]) -> Select[*tuple[Any, ...]]:
     parts = [_select_prepared()]
-    nothing = cast(null(), Integer)
+    no_key = cast(null(), Integer)
+    no_vote = no_key.label("body_id"), no_key.label("item_id"), cast(null(), String).label("subject_kind")
     for name in kinds:
         drafts = matter_kinds.get(name).drafts
         if drafts is not None and drafts.waiting is not None:
-            parts.append(
-                drafts.waiting.add_columns(literal(name, String), nothing.label("body_id"), nothing.label("item_id"))
-            )
+            parts.append(drafts.waiting.add_columns(literal(name, String), *no_vote))
     matters = union_all(*parts).subquery()
     is_entered_on_paper = exists().where(
         PaperDecision.draft_kind == matters.c.kind,
@@ -82,12 +103,13 @@ def _select_matters(kinds: tuple[str, ...]) -> Select[*tuple[Any, ...]]:
 
 
 def _select_prepared() -> Select[*tuple[Any, ...]]:
-    """Select the prepared motions, with the columns of ``select_waiting`` and then kind, body and item."""
-    on_agenda = select_votes().where(AgendaItem.meeting_id == bindparam("meeting_id")).order_by(None)
+    """Select the prepared motions, with the columns of ``select_waiting`` and then kind, body, item and subject."""
+    on_agenda = select_votes().where(AgendaItem.meeting_id == bindparam("meeting_id", 0)).order_by(None)
     held = on_agenda.with_only_columns(Vote.id.label("vote_id"), AgendaItem.id.label("item_id")).subquery()
     is_free = Vote.id.not_in(select_taken()) & Vote.id.not_in(select(VoteCall.vote_id))
     is_unannounced = Vote.announced_at.is_(None)
     purpose = select(case(MOVABLE, value=Subject.kind)).where(Subject.motion_id == Motion.id, Subject.kind.in_(MOVABLE))
+    subject_kind = select(Subject.kind).where(Subject.motion_id == Motion.id).order_by(Subject.id)
     return (
         select(
             Vote.id,
@@ -97,6 +119,7 @@ def _select_prepared() -> Select[*tuple[Any, ...]]:
             literal(PREPARED, String).label("kind"),
             Vote.body_id,
             held.c.item_id,
+            subject_kind.limit(1).scalar_subquery().label("subject_kind"),
         )
         .join(Motion, Motion.id == Vote.motion_id)
         .outerjoin(held, held.c.vote_id == Vote.id)

@@ -13,17 +13,24 @@ from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.participants import list_participants
 from govern.meetings.rules.lifecycle import Participant
 from govern.people.bodies.rules import BodyKind
+from govern.people.members.rules.admission import SUBJECT
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import today_here
+from govern.voting.votes.models import Subject, Vote
 from govern.voting.votes.queries.recusals import get_recusals
 
 
 class MinutesReaders(NamedTuple):
-    """``people`` belong to the body today. ``kept_from`` names who may not read an item."""
+    """``people`` belong to the body today. ``kept_from`` names who may not read an item.
+
+    ``rivals`` names an applicant's competitors instead. They may not read its papers, but a board has one at nearly
+    every admission, so they do read what the secretary's document says about it.
+    """
 
     people: Sequence[Participant]
     ministries: list[str]
     kept_from: dict[int, list[str]]
+    rivals: dict[int, list[str]]
 
 
 def get_minutes_readers(meeting: Meeting, lines: Sequence[ItemLine]) -> MinutesReaders:
@@ -31,14 +38,27 @@ def get_minutes_readers(meeting: Meeting, lines: Sequence[ItemLine]) -> MinutesR
     ministries = list(db.session.scalars(select(Department.name).order_by(Folded(Department.name))))
 
     kept_from = {}
+    rivals = {}
     for line in lines:
         names = _name_conflicts(line)
+        if names and _is_only_on_applications(line):
+            rivals[line.item.id] = names
+            continue
         # Beyond the body, only the minutes of the assembly have readers from whom a closed item is kept.
         if line.confidential and meeting.body_kind is BodyKind.ASSEMBLY:
             names += [*ministries, str(_("Observers"))]
         if names:
             kept_from[line.item.id] = names
-    return MinutesReaders(people, ministries, kept_from)
+    return MinutesReaders(people, ministries, kept_from, rivals)
+
+
+def _is_only_on_applications(line: ItemLine) -> bool:
+    """Return whether all its votes are on applications, and nobody has asked to keep the item from anybody."""
+    vote_ids = {each.vote.id for each in line.held} | {decided.vote_id for decided in line.decided}
+    if line.conflicts or not vote_ids or (line.confidential and line.item.body_kind is BodyKind.ASSEMBLY):
+        return False
+    admitting = select(Vote.id).join(Subject, Subject.motion_id == Vote.motion_id).where(Subject.kind == SUBJECT)
+    return vote_ids <= set(db.session.scalars(admitting.where(Vote.id.in_(vote_ids))))
 
 
 def _name_conflicts(line: ItemLine) -> list[str]:

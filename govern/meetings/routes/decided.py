@@ -212,6 +212,9 @@ def _to_fields(decided: ItemDecision, proposed: ProposedWords) -> dict[str, obje
     if decided.vote_id is None or decided.decision:
         rule_id = decided.vote.profile_id if decided.vote else decided.profile_id
         values |= {"text": proposed.text, "title": proposed.title, "mover": decided.mover, "rule": rule_id}
+    else:
+        # For the case that she has chosen the wrong matter.
+        values["text"] = decided.paragraphs
     if result.figures:
         values |= asdict(result.figures)
     return values

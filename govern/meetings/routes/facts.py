@@ -148,6 +148,7 @@ class FactsPage:
             made_tasks=list_made_tasks(meeting.id, self.documents),
             sends_minutes=self._sends_minutes(),
             elsewhere=list_unmarked_entries(self.lines),
+            has_decision=has_decision,
             readers=self.readers,
             left_out=list_left_out(meeting, self.form.lines, self.readers.people),
             doubts=describe_document_doubts(self.latest, self.readers, self.items),

@@ -88,6 +88,7 @@ ANNUAL_ACCOUNTS = MatterKind(
         # Accounts cannot be discarded like a draft, so a reminder on Home could never be got rid of.
         waiting=select_waiting(ClosedYear.year, cast(ClosedYear.year, String), ACCOUNTS).where(NEEDS_APPROVAL),
         title=_title,
+        take_back=lambda _actor, _year: None,
         check=_check,
         release=lambda _actor, _year: None,
     ),

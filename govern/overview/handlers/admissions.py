@@ -11,7 +11,7 @@ from govern.kernel.messages import gettext as _
 from govern.overview.handlers.deadline import WEEKS_TO_ACT
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
-from govern.people.members.actions.admitting import await_vote, conclude, reopen, word_motion
+from govern.people.members.actions.admitting import await_vote, conclude, forget_vote, reopen, word_motion
 from govern.people.members.models import Application
 from govern.people.members.queries.applications import NEEDS_VOTE, find_application, get_application
 from govern.people.members.rules.admission import SUBJECT, AdmissionMotion, ApplicationState, state_of
@@ -135,5 +135,6 @@ ADMISSION_OF_MEMBER = MatterKind(
         waiting=select_waiting(Application.id, Application.name, _PURPOSE).where(NEEDS_VOTE),
         title=lambda name: _("Admission of %(name)s", name=name),
         note_vote=lambda actor, application_id, vote: await_vote(actor, get_application(application_id), vote.id),
+        take_back=lambda actor, application_id: forget_vote(actor, get_application(application_id)),
     ),
 )

@@ -22,7 +22,7 @@ from govern.standards.actions.reminders import count_soon
 from govern.standards.actions.standards import found_standard
 from govern.standards.models import Answer, Edition, EvidenceClause, Standard
 from govern.standards.queries.documents import find_edition_paper
-from govern.standards.queries.editions import Draft, find_course, list_courses
+from govern.standards.queries.editions import Draft, find_course, get_draft, list_courses
 from govern.standards.rules.blocks import without_asides
 from govern.standards.rules.codes import parts_of
 from govern.standards.signals import edition_cited
@@ -41,6 +41,21 @@ def take_back_vote(actor: Actor, draft: Draft) -> None:
         return
     if draft.is_waiting:
         raise InputError(_("The text has not been replaced yet. Check the points below and confirm the new text."))
+    _leave_motion(actor, draft)
+    vote = votes_of(draft.motion.id)[-1]
+    if list_uses(deletion_of_draft(vote)):
+        raise RuleBrokenError(
+            _(
+                "The draft vote on this text is in use. First remove the vote from any agenda or minutes, and "
+                "remove its other documents."
+            )
+        )
+    delete_draft(actor, vote)
+
+
+def _leave_motion(actor: Actor, draft: Draft) -> None:
+    if draft.motion is None or draft.is_waiting:
+        raise RuleBrokenError(_("This edition is no longer a draft. Propose an amendment or draft a new edition."))
     edition = draft.edition
     motion = lock_motion(draft.motion.id)
     edition.motion_id = None
@@ -52,15 +67,6 @@ def take_back_vote(actor: Actor, draft: Draft) -> None:
     if paper := find_main_paper(motion.id, motion.text):
         erase_version(actor, paper)
     db.session.flush()
-    vote = votes_of(motion.id)[-1]
-    if list_uses(deletion_of_draft(vote)):
-        raise RuleBrokenError(
-            _(
-                "The draft vote on this text is in use. First remove the vote from any agenda or minutes, and "
-                "remove its other documents."
-            )
-        )
-    delete_draft(actor, vote)
 
 
 def _describe(edition_id: int) -> Wording:
@@ -165,6 +171,7 @@ STANDARD = MatterKind(
         waiting=_WAITING,
         title=lambda name: _("Adoption of %(name)s", name=name),
         link=lambda edition_id: link_to("standards.edition", draft_id=edition_id),
+        take_back=lambda actor, edition_id: _leave_motion(actor, get_draft(edition_id)),
         check=_check,
         check_unused=_check_unused,
         release=_release,

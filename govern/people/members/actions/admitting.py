@@ -44,7 +44,7 @@ def propose_appeal(actor: Actor, application: Application) -> int:
 
 
 def _put_to_vote(actor: Actor, application: Application) -> int:
-    vote_id = signals.admission_proposer.get()(actor, word_motion(application))
+    vote_id = signals.admission_proposer.get()(actor, word_motion(application, with_deadline=True))
     await_vote(actor, application, vote_id)
     return vote_id
 
@@ -53,8 +53,11 @@ def _list_findings(application: Application) -> list[tuple[str, Finding, str]]:
     return [(answer.criterion.question, answer.finding, answer.reason) for answer in list_answers(application.id)]
 
 
-def word_motion(application: Application) -> AdmissionMotion:
-    """Word the motion that admits the applicant, on appeal or not. Refuse if it has a vote, or is closed."""
+def word_motion(application: Application, *, with_deadline: bool = False) -> AdmissionMotion:
+    """Word the motion that admits the applicant, on appeal or not. Refuse if it has a vote, or is closed.
+
+    ``with_deadline``: for those who are still to vote, say by when the applicant must have its answer.
+    """
     state = state_of(application)
     check_state(state, ApplicationState.RECEIVED, ApplicationState.COMPLETE, ApplicationState.APPEALED)
     if state is ApplicationState.APPEALED:
@@ -69,7 +72,7 @@ def word_motion(application: Application) -> AdmissionMotion:
             application.licence,
             findings,
             number=application.number,
-            answer_on=application.answer_on,
+            answer_on=application.answer_on if with_deadline else None,
             by_assembly=is_for_assembly(application),
         )
     title = in_cluster_language(_("Admission of %(name)s", name=application.name))
@@ -105,6 +108,17 @@ def await_vote(actor: Actor, application: Application, vote_id: int) -> None:
         action = "application.proposed"
     db.session.flush()
     record(actor, action, "application", application.id, after={"vote": vote_id})
+
+
+def forget_vote(actor: Actor, application: Application) -> None:
+    """Let an application wait again whose vote was prepared by mistake."""
+    if state_of(application) is ApplicationState.APPEALED:
+        application.appeal_vote_id = None
+    else:
+        application.vote_id = None
+        application.proposed_on = None
+    db.session.flush()
+    record(actor, "application.undecided", "application", application.id)
 
 
 def hand_on_application(vote_id: int, further_id: int) -> None:

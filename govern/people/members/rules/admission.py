@@ -136,7 +136,7 @@ def motion_text(  # noqa: PLR0913 - what a board must know of an applicant
     findings: Sequence[tuple[str, Finding, str]],
     *,
     number: str,
-    answer_on: date,
+    answer_on: date | None,
     by_assembly: bool = False,
 ) -> str:
     """Write the motion to admit, in the language now in force: who applies, and what was found on each criterion."""
@@ -147,7 +147,9 @@ def motion_text(  # noqa: PLR0913 - what a board must know of an applicant
         sentences = [_("The board admits %(name)s as a member in the category %(category)s.", **who)]
     if licence:
         sentences.append(_("It holds licence %(number)s.", number=licence))
-    sentences.append(_("A written reply to application %(number)s is due by %(day)s.", number=number, day=answer_on))
+    if answer_on is not None:
+        due = _("A written reply to application %(number)s is due by %(day)s.", number=number, day=answer_on)
+        sentences.append(due)
     introduction = " ".join(map(str, sentences))
     if not findings:
         return introduction

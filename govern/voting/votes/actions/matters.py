@@ -1,12 +1,17 @@
 """Give a decision its effect and take that back, in the same way wherever it was taken."""
 
+from contextlib import suppress
 from datetime import date
 
+from govern.extensions import db
+from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
 from govern.people.bodies.models import Body
 from govern.services.cluster.queries import get_set_up_day
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.votes import signals
+from govern.voting.votes.actions.deleting import delete_draft
 from govern.voting.votes.actions.preparing import change_profile, prepare_vote
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.matters import (
@@ -15,11 +20,13 @@ from govern.voting.votes.queries.matters import (
     Settlement,
     check_recordable,
     get_drafts,
+    list_drafts,
     list_kinds,
 )
 from govern.voting.votes.queries.rule_choice import find_movable_purpose, get_rule_for_matter
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, get_vote, lock_vote
+from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
 
 def give_effect(decision: Decision, vote: Vote, day: date) -> None:
@@ -62,3 +69,15 @@ def _hand_to(actor: Actor, vote: Vote, body: Body) -> Vote:
         title = get_motion(vote.motion_id).shown_title
         change_profile(actor, vote, get_rule_for_matter(find_movable_purpose(vote), body, title))
     return vote
+
+
+def drop_mistaken_vote(actor: Actor, vote: Vote) -> None:
+    """Undo ``bring_before`` for a draft that was chosen by mistake. A vote that somebody has used since stays."""
+    if state_of(vote, clock.now()) is not VoteState.PREPARED:
+        return
+    for drafts, draft_id in list_drafts(vote, subjects_of(vote.motion_id)):
+        if drafts.take_back is None:
+            return
+        with suppress(RuleBrokenError), db.session.begin_nested():
+            drafts.take_back(actor, draft_id)
+            delete_draft(actor, vote)

@@ -116,6 +116,7 @@ FEE_SCALE = MatterKind(
         waiting=_WAITING,
         title=lambda name: _("Adoption of %(name)s", name=name),
         link=lambda draft_id: link_to("dues.draft", draft_id=draft_id),
+        take_back=_release,
         check=_check,
         check_unused=_check_unused,
         release=_release,

@@ -76,6 +76,11 @@ class Drafts:
     """The page of a waiting draft, to which Home leads."""
     note_vote: Callable[[Actor, int, Vote], None] = lambda _actor, _draft_id, _vote: None
     """Tells the draft which vote decides it."""
+    take_back: Callable[[Actor, int], None] | None = None
+    """Makes it a draft without a motion again, before a vote that was prepared by mistake is deleted.
+
+    Without this the vote stays, because deleting it would delete the draft.
+    """
     check: Callable[[int, Body, date], None] = lambda _draft_id, _body, _day: None
     """Refuses an adoption that is recorded for this body and day, above all one that would replace a newer decision."""
     check_unused: Callable[[int, Decision], None] = lambda _draft_id, _decision: None
