@@ -15,10 +15,10 @@ from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.access import readable_meetings
 from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.decided import IS_DRAFT
-from govern.meetings.queries.matters import any_waits_since, list_waiting_matters
+from govern.meetings.queries.matters import list_waiting_matters, may_be_passed_over
 from govern.meetings.rules.access import may_propose_items
 from govern.meetings.second_person import find_missing_confirmer
-from govern.paper_decisions.queries import LACKS_MINUTES, LAST_RECORDED_AT, list_last_recorded
+from govern.paper_decisions.queries import LACKS_MINUTES, LAST_RECORDED, list_last_recorded
 from govern.pending import PendingItem, PendingKind, RareItems
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.queries.profiles import list_in_force
@@ -86,7 +86,7 @@ PASSED_OVER = PendingKind(
 
 def make_passed_over_items() -> RareItems:
     """Each application gets its own, because its features say which kinds of draft there are."""
-    return RareItems(may_write_bylaws, lambda: any_waits_since(LAST_RECORDED_AT), _list_passed_over)
+    return RareItems(may_write_bylaws, lambda: may_be_passed_over(LAST_RECORDED), _list_passed_over)
 
 
 def _list_passed_over(_actor: Actor, today: date) -> Iterator[PendingItem]:

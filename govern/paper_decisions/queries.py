@@ -206,16 +206,18 @@ def count_earlier() -> tuple[Counter[str], Counter[str]]:
     return recorded, waiting
 
 
-_RECORDED = union_all(
+_recorded = union_all(
     select(Meeting.body_id, ItemDecision.written_at).select_from(ItemDecision).join(AgendaItem).join(Meeting),
     select(PaperDecision.body_id, PaperVote.entered_at).join(PaperVote).where(~PaperVote.earlier),
 ).subquery()
-LAST_RECORDED_AT = select(func.max(_RECORDED.c.written_at)).scalar_subquery()
-"""When the last decision of any body was written, in minutes or on paper."""
+LAST_RECORDED = (
+    select(_recorded.c.body_id, func.max(_recorded.c.written_at).label("written_at"))
+    .group_by(_recorded.c.body_id)
+    .subquery()
+)
+"""For each body, when its last decision was written, in minutes or on paper."""
 
 
 def list_last_recorded() -> Sequence[Row[Body, datetime]]:
-    """Return each body with the same time for its own decisions."""
-    last = select(_RECORDED.c.body_id, func.max(_RECORDED.c.written_at).label("at")).group_by(_RECORDED.c.body_id)
-    by_body = last.subquery()
-    return db.session.execute(select(Body, by_body.c.at).join(by_body, by_body.c.body_id == Body.id)).all()
+    statement = select(Body, LAST_RECORDED.c.written_at).join(LAST_RECORDED, LAST_RECORDED.c.body_id == Body.id)
+    return db.session.execute(statement).all()

@@ -68,8 +68,8 @@ HALF = [{"count": "heads", "share": "1/2", "comparison": "more_than"}]
 
 @pytest.fixture
 def house(app, at_d):
-    made = found()
     with clock.frozen_at(START + timedelta(days=2)):
+        made = found()
         store_version(made["staff"], rule_draft(made.board, "ordinary-board", simple(quorum=HALF)))
         store_version(made["staff"], rule_draft(made.assembly, "ordinary", simple(quorum=HALF)))
         yield made

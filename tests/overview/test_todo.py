@@ -29,7 +29,7 @@ from tests.support.meetings import START, found, plan
 from tests.support.pages import figures, to_do
 
 pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("menu_counts")]
-MOST_STATEMENTS = 45
+MOST_STATEMENTS = 47
 HTMX = {"HX-Request": "true"}
 
 

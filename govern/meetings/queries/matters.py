@@ -10,6 +10,7 @@ from sqlalchemy import (
     Integer,
     Select,
     String,
+    Subquery,
     bindparam,
     case,
     cast,
@@ -77,10 +78,14 @@ def list_waiting_matters(meeting_id: int = 0) -> list[WaitingMatter]:
     return matters
 
 
-def any_waits_since(moment: ColumnElement[datetime]) -> ColumnElement[bool]:
-    """Return the condition that something which needs a reminder was waiting at that moment, and still is."""
+def may_be_passed_over(recorded: Subquery) -> ColumnElement[bool]:
+    """Return the condition that something which needs a reminder is older than a decision that might have named it.
+
+    ``recorded`` has the ``body_id`` and ``written_at`` of the decisions.
+    """
     matters = _select_matters(tuple(matter_kinds.all())).order_by(None).subquery()
-    return exists().where(matters.c.made_at <= moment)
+    may_decide = matters.c.purpose.is_not(None) | (matters.c.body_id == recorded.c.body_id)
+    return exists().where(matters.c.made_at <= recorded.c.written_at, may_decide)
 
 
 @build_once

@@ -122,7 +122,7 @@ def _decide_matter(actor: Actor, entry: PaperDecision, rules: Sequence[RuleProfi
         entry.motion_id = drafts.move(actor, matter.id).id
         decision = add_to_register(actor, entry, rule.id)
         drafts.note_vote(actor, matter.id, get_vote(decision.vote_id))
-    give_effect(decision, get_vote(decision.vote_id), entry.decided_on)
+    give_effect(decision, get_vote(decision.vote_id), entry.decided_on, is_earlier=entry.paper_vote.earlier)
     return decision
 
 

@@ -26,7 +26,7 @@ from govern.paper_decisions.actions.undoing import annul_corrected
 from govern.paper_decisions.rules import NewDecision
 from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
-from govern.services.cluster.queries import in_cluster_language
+from govern.services.cluster.queries import get_set_up_day, in_cluster_language
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.rules.roll import FROZEN
 from govern.voting.votes.actions.declaring import carry_out
@@ -63,6 +63,7 @@ def confirm_decisions(
     if not chosen:
         raise InputError(_("Tick the box if the meaning is the same. If it is not, tell the secretariat."))
     checker = DecisionChecker(meeting)
+    is_earlier = meeting.recorded and checker.day < get_set_up_day()
     elections = []
     for waiting in chosen:
         # Asked anew for each, because two decisions together may break a limit that neither breaks alone.
@@ -84,13 +85,13 @@ def confirm_decisions(
         if decided.is_election:
             elections.append(decision)
         else:
-            carry_out(decision, get_vote(decision.vote_id), checker.day)
+            carry_out(decision, get_vote(decision.vote_id), checker.day, is_earlier=is_earlier)
         if correction:
             annul_corrected(actor, correction.earlier, by=decided)
             follow_titles(actor, correction)
     # Last, because the confirmer's own seat may end.
     for election in elections:
-        carry_out(election, get_vote(election.vote_id), checker.day)
+        carry_out(election, get_vote(election.vote_id), checker.day, is_earlier=is_earlier)
     if elections:
         ask_to_confirm(meeting)
     return unanswered

@@ -110,17 +110,17 @@ def declare(actor: Actor, vote: Vote, *, seen: str | None = None) -> Decision:
     return decision
 
 
-def carry_out(decision: Decision, vote: Vote, day: date) -> None:
+def carry_out(decision: Decision, vote: Vote, day: date, *, is_earlier: bool = False) -> None:
     """Give a new decision, counted or minuted, its effect unless it is advice; then make it known.
 
-    ``day``: the first on which a by-law that it adopts can be in force.
+    ``day``: the first on which a by-law that it adopts can be in force. ``is_earlier``: see ``give_effect``.
     """
     profile = get_profile(vote.profile_id)
     subjects = subjects_of(vote.motion_id)
     if decision.advisory:
         signals.advised.send(decision, vote, subjects)
     else:
-        give_effect(decision, vote, day)
+        give_effect(decision, vote, day, is_earlier=is_earlier)
     signals.declared.send(decision, vote, profile, subjects)
 
 

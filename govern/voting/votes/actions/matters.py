@@ -8,7 +8,6 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.people.bodies.models import Body
-from govern.services.cluster.queries import get_set_up_day
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.votes import signals
 from govern.voting.votes.actions.deleting import delete_draft
@@ -29,14 +28,16 @@ from govern.voting.votes.queries.votes import get_motion, get_vote, lock_vote
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
 
-def give_effect(decision: Decision, vote: Vote, day: date) -> None:
-    """Do what a new decision that binds does, from ``day`` on."""
+def give_effect(decision: Decision, vote: Vote, day: date, *, is_earlier: bool) -> None:
+    """Do what a new decision that binds does, from ``day`` on.
+
+    ``is_earlier``: it was taken before Govern was set up, and so has had its review and its tasks.
+    """
     subjects = subjects_of(vote.motion_id)
     settlement = Settlement(decision, vote, subjects, day)
     for kind in list_kinds(vote, subjects):
         kind.carry_out(settlement)
-    # What was decided before Govern was set up has had its review, and its tasks.
-    if not vote.recorded or day >= get_set_up_day():
+    if not is_earlier:
         signals.settled.send(decision, vote, get_profile(vote.profile_id), subjects)
 
 
