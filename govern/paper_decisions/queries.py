@@ -11,6 +11,7 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
+from govern.meetings.queries.matters import list_waiting_matters
 from govern.paper_decisions.rules import NewDecision, Numbers
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
@@ -93,6 +94,15 @@ def list_drafts_of(matter: MatterKey) -> list[tuple[Drafts, int]]:
         return [(get_drafts(matter.kind), matter.id)]
     vote = get_vote(matter.id)
     return list_drafts(vote, subjects_of(vote.motion_id))
+
+
+def find_prepared_for(kind: str, draft_id: int) -> MatterKey | None:
+    """Return the vote that was prepared for a draft and never announced. The decision on paper settles that."""
+    for waiting in list_waiting_matters():
+        is_candidate = waiting.key.kind == PREPARED and waiting.purpose == kind
+        if is_candidate and any(found_id == draft_id for _drafts, found_id in list_drafts_of(waiting.key)):
+            return waiting.key
+    return None
 
 
 def is_on_budget(entry: PaperDecision) -> bool:

@@ -476,6 +476,24 @@ def test_a_decision_from_before_set_up_is_not_reviewed(story, way, monkeypatch):
     assert (stored(Review), matter.holds()) == ([], True)
 
 
+def test_paper_settles_the_vote_that_was_prepared_for_a_draft(story):
+    matter = story.draft(FeeScale)
+    write()
+    matter.propose()
+    db.session.commit()
+    fields = {"kind": "tariff", "draft": matter.draft_id, "decided_on": today_here(), "minutes": b"Adopted."}
+    record(story.office, story.chair, body=story.cluster.board_id, **fields)
+    assert ([vote.recorded for vote in stored(Vote)], matter.holds()) == ([True], True)
+
+
+def test_paper_cannot_make_advice_binding(story):
+    matter = story.draft(Standard)
+    write()
+    adopt_rule(story.cluster, purpose="standard", binding=False)
+    answer = enter(story.office, matter="standard-1", body=story.body_of(matter), decided_on=today_here())
+    assert "only advice" in refusal(answer)
+
+
 def test_a_working_group_cannot_admit_on_paper(story):
     story.draft(Admission)
     group = factories.body("WG", "Working group", "committee").id

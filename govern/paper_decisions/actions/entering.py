@@ -31,7 +31,8 @@ from govern.services.cluster.queries import (
 )
 from govern.texts.words import plain
 from govern.voting.bylaws.actions import paper_votes
-from govern.voting.bylaws.models import PaperVote
+from govern.voting.bylaws.models import PaperVote, RuleProfile
+from govern.voting.bylaws.queries.profiles import get_profile, terms_of
 from govern.voting.votes.actions.declaring import continue_decisions
 from govern.voting.votes.models import PaperDecision
 from govern.voting.votes.queries.matters import PREPARED, MatterKey, get_drafts
@@ -142,15 +143,25 @@ def _is_confidential(matter: MatterKey, *, asked: bool) -> bool:
 def check_matter(entry: PaperDecision) -> None:
     """Refuse what Govern's own records speak against: a body that may not decide it, or a newer decision."""
     matter = MatterKey(entry.draft_kind, entry.draft_id)
-    if matter.kind == PREPARED:
-        vote = get_vote(matter.id)
-        if vote.body_id != entry.body_id:
-            get_rule_for_matter(find_movable_purpose(vote), entry.body, entry.title)
-    elif not entry.paper_vote.earlier and entry.outcome != "elected":
-        get_rule_for_matter(get_drafts(matter.kind).purpose(matter.id), entry.body, entry.title)
+    rule = _find_rule(entry, matter)
+    if rule is not None and not terms_of(rule).binding:
+        raise RuleBrokenError(_("Decisions under the rule %(name)s are only advice.", name=rule.shown_name))
     if entry.outcome in TAKES_EFFECT:
         for drafts, draft_id in list_drafts_of(matter):
             drafts.check(draft_id, entry.body, entry.decided_on)
+
+
+def _find_rule(entry: PaperDecision, matter: MatterKey) -> RuleProfile | None:
+    """Return the rule under which the entry's body decides the matter, or refuse. Today's say nothing of the past."""
+    if matter.kind == PREPARED:
+        vote = get_vote(matter.id)
+        if vote.body_id == entry.body_id:
+            return get_profile(vote.profile_id)
+        return get_rule_for_matter(find_movable_purpose(vote), entry.body, entry.title)
+    drafts = get_drafts(matter.kind)
+    if entry.paper_vote.earlier or drafts.is_election:
+        return None
+    return get_rule_for_matter(drafts.purpose(matter.id), entry.body, entry.title)
 
 
 def enter_table(actor: Actor, decisions: Sequence[NewDecision], *, source: str) -> PaperVote:

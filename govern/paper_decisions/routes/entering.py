@@ -9,7 +9,7 @@ from govern.meetings.queries.matters import list_waiting_matters
 from govern.meetings.rules.competition import sensitive_words
 from govern.paper_decisions.actions.entering import enter_decision
 from govern.paper_decisions.forms import DecisionForm
-from govern.paper_decisions.queries import find_waiting_for, list_waiting
+from govern.paper_decisions.queries import describe_matter, find_prepared_for, find_waiting_for, list_waiting
 from govern.paper_decisions.routes.blueprint import bp
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
@@ -17,7 +17,7 @@ from govern.services.cluster.queries import get_set_up_day
 from govern.voting.bylaws.actions import paper_votes
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.rules.access import may_write_bylaws
-from govern.voting.votes.queries.matters import MatterKey, get_drafts
+from govern.voting.votes.queries.matters import PREPARED, MatterKey
 from govern.web.access import LARGEST_KEY, actor, allow
 from govern.web.forms import attempt
 from govern.web.pages import page
@@ -30,7 +30,7 @@ from govern.web.transaction import reads_first
 def new() -> Response:
     """Enter one decision. ``?kind=`` and ``?draft=`` name its matter, for somebody who comes from that draft."""
     kind = request.args.get("kind", "")
-    matter = None
+    draft_id = 0
     wording = None
     if kind:
         draft_id = request.args.get("draft", 0, type=int)
@@ -38,8 +38,10 @@ def new() -> Response:
             raise NotFoundError
         if waiting := find_waiting_for(kind, draft_id):
             return redirect(url_for(".show", paper_vote_id=waiting.id), code=303)
-        matter = MatterKey(kind, draft_id)
-        wording = get_drafts(kind).describe(draft_id)
+        if kind == PREPARED:
+            raise NotFoundError
+        matter = find_prepared_for(kind, draft_id) or MatterKey(kind, draft_id)
+        wording = describe_matter(matter)
         form = DecisionForm({matter: wording.title}, matter).covering(wording)
     else:
         form = DecisionForm({each.key: each.title for each in list_waiting_matters()}, None)
@@ -59,7 +61,8 @@ def new() -> Response:
     return page(
         "paper_decisions/new.html",
         form=form,
-        matter=matter,
+        kind=kind,
+        draft_id=draft_id,
         wording=wording,
         sensitive=sensitive_words(*words),
         set_up_on=get_set_up_day(),

@@ -51,7 +51,7 @@ def draft_with_motion(actor: Actor, draft: ProfileDraft, day: date) -> RuleProfi
 def propose_tariff(actor: Actor, draft: TariffDraft) -> Vote:
     """Prepare the assembly's vote on a drafted tariff, which then stays as it is; or return the one under way."""
     fix_draft(actor, draft)
-    if running := _find_running(draft):
+    if running := find_running_vote(draft):
         return running
     rule = _get_rule_for_tariffs(today_here())
     return prepare_vote(actor, move_tariff(actor, draft), rule)
@@ -82,7 +82,7 @@ def _get_rule_for_tariffs(day: date) -> RuleProfile:
     raise RuleBrokenError(_("No voting rule for this decision is in force. Adopt one first."))
 
 
-def _find_running(draft: TariffDraft) -> Vote | None:
+def find_running_vote(draft: TariffDraft) -> Vote | None:
     motions = db.select(Subject.motion_id).where(Subject.kind == TARIFF, Subject.code == str(draft.id))
     votes = db.session.scalars(db.select(Vote).where(Vote.motion_id.in_(motions), ~Vote.recorded))
     return next((vote for vote in votes if get_vote_detail(vote.id).state not in ENDED), None)

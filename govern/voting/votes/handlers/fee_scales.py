@@ -16,7 +16,7 @@ from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.people.bodies.models import Body
 from govern.services.cluster.queries import get_set_up_day
-from govern.voting.votes.actions.proposals import describe_tariff, move_tariff
+from govern.voting.votes.actions.proposals import describe_tariff, find_running_vote, move_tariff
 from govern.voting.votes.models import Decision, Subject, Vote
 from govern.voting.votes.queries.decisions import check_not_older
 from govern.voting.votes.queries.matters import (
@@ -60,6 +60,8 @@ def _find(_vote: Vote, subjects: Sequence[SubjectDraft]) -> int | None:
 def _describe(draft_id: int) -> Wording:
     draft = get_draft(draft_id)
     check_adoptable(draft)
+    if find_running_vote(draft):
+        raise RuleBrokenError(_("There is already a vote on this motion."))
     return describe_tariff(draft)
 
 
