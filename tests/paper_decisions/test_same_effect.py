@@ -13,18 +13,20 @@ from govern.budgets.queries.plans import list_lines
 from govern.extensions import db
 from govern.finance.dues.actions import tariffs
 from govern.finance.dues.queries.tariffs import find_tariff
-from govern.finance.ledger.actions.periods import close_period
+from govern.finance.ledger.actions.periods import ask_reopening, close_period, reopen_period
+from govern.finance.ledger.models import Closing
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.meetings.actions.agenda import add_minuted_item
 from govern.meetings.actions.item_votes import attach_vote
+from govern.meetings.models import Correction
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.bylaws import list_rules
 from govern.meetings.queries.meetings import get_meeting
 from govern.overview.handlers.accounts import propose_accounts
 from govern.overview.queries.approvals import find_approval
 from govern.overview.queries.register import states_on
-from govern.people.accounts.queries.people import list_seat_holders
+from govern.people.accounts.queries.people import get_user, list_seat_holders
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.members.actions.admitting import propose
 from govern.people.members.actions.applications import complete, submit_application
@@ -51,6 +53,7 @@ from tests.support import factories
 from tests.support.budgets import line
 from tests.support.competition import ticked_for
 from tests.support.decided import confirm
+from tests.support.factories import actor_of
 from tests.support.facts_page import Facts
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import faults_of_check, mails_after_work, stored, upload
@@ -459,6 +462,35 @@ def test_a_competitor_on_the_board_reads_the_minutes_but_not_the_application(sto
     minutes = rival.client(f"seat:{rival.seat_id}").get("/meetings/1/minutes").text
     assert ("The hotel was admitted." in minutes, "L-77" in minutes) == (True, False)
     assert "L-77" in story.chair.get("/decisions/2026-001").text
+
+
+def test_the_correction_of_a_slip_does_not_quote_the_application(story):
+    write()
+    submit_application(SYSTEM, name="Hotel Nogal", category=stored(Category)[0], contact="", email="", licence="L-77")
+    facts = story.write_up(story.cluster.board_id, "Something was decided.")
+    facts.mark("Decision", "Something", heading="Something", outcome="unanimous", matter="admission-1")
+    facts.send()
+    story.office.post("/meetings/decided/1/delete")
+    [correction] = stored(Correction)
+    assert correction.text_before == "Admisión de Hotel Nogal"
+
+
+def test_the_accounts_name_their_approval_until_the_year_is_reopened(story):
+    story.draft(Accounts)
+    assert has(story.office.get("/ledger/closings"), "approve")
+    assert "/votes/1" in story.office.post("/ledger/years/2025/vote").location
+    assert not has(story.office.get("/ledger/closings"), "approve")
+    story.in_minutes(Accounts(story.cluster), adopted=True)
+    assert "2026-001" in text_in(story.office.get("/ledger/years/2025"), "approval")
+    write()
+    [closing] = stored(Closing)
+    ask_reopening(
+        actor_of(get_user(story.cluster.secretary.id), Capacity.STAFF, Role.SECRETARIAT), closing, reason="A bill"
+    )
+    reopen_period(actor_of(factories.staff("Rui Second"), Capacity.STAFF, Role.SECRETARIAT), closing)
+    story.draft(Accounts)
+    assert not has(story.office.get("/ledger/years/2025"), "approval")
+    assert has(story.office.get("/ledger/closings"), "approve")
 
 
 def test_paper_leads_to_the_minutes_of_a_meeting_in_govern(story):

@@ -77,19 +77,20 @@ def add_decided(actor: Actor, item: AgendaItem, draft: DecidedDraft) -> ItemDeci
 
 def edit_decided(actor: Actor, decided: ItemDecision, draft: DecidedDraft) -> None:
     lock_draft(decided)
-    vote_before = decided.vote_id
+    changes_matter = _changes_matter(decided, draft)
+    before = _name_given_up(decided) if changes_matter else in_words(decided)
     columns = _to_columns(actor, decided.item, decided, draft)
     meeting = decided.item.meeting
     decided.paragraphs = propose_words(decided, list_latest_for(actor, meeting), list_decided(meeting.id)).paragraphs
     # A chair who only looked at the form and saved it can still confirm.
-    if vote_before != decided.vote_id or any(getattr(decided, name) != value for name, value in columns.items()):
-        write_draft(actor, decided.item, decided, columns, before=in_words(decided))
+    if changes_matter or any(getattr(decided, name) != value for name, value in columns.items()):
+        write_draft(actor, decided.item, decided, columns, before=before)
 
 
 def delete_decided(actor: Actor, decided: ItemDecision) -> None:
     lock_draft(decided)
     earlier = _find_standing(decided.item, decided.replaces_number)
-    _record_change(actor, decided.item, in_words(decided), in_words(earlier) if earlier else "")
+    _record_change(actor, decided.item, _name_given_up(decided), in_words(earlier) if earlier else "")
     return_to_text(actor, decided.item, decided.source)
     drop_draft(actor, decided)
 
@@ -225,7 +226,7 @@ def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: De
         "inquorate": draft.inquorate,
         "vote_id": None,
     }
-    if decided.vote_id is not None and draft.matter != MatterKey(PREPARED, decided.vote_id):
+    if _changes_matter(decided, draft):
         _give_up_vote(actor, decided)
     if draft.matter is not None:
         vote = _take_vote(actor, item, decided, draft.matter)
@@ -252,6 +253,10 @@ def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: De
         raise RuleBrokenError(_("No voting rule for this decision is in force. Adopt one first."))
     title = " ".join(draft.title.split()) or item.shown_title
     return columns | {"title": title, "text": text, "mover": draft.mover.strip(), "profile_id": rule.id}
+
+
+def _changes_matter(decided: ItemDecision, draft: DecidedDraft) -> bool:
+    return decided.vote_id is not None and draft.matter != MatterKey(PREPARED, decided.vote_id)
 
 
 def _give_up_vote(actor: Actor, decided: ItemDecision) -> None:
@@ -321,6 +326,11 @@ def in_words(decided: ItemDecision) -> str:
         if decided.replaces_number:
             lines.append(str(_("This decision replaces decision %(number)s.", number=decided.replaces_number)))
     return "\n".join(filter(None, lines))
+
+
+def _name_given_up(decided: ItemDecision) -> str:
+    """Return what a correction shows of a draft that goes. Without its vote, the item keeps nothing from anybody."""
+    return in_words(decided) if decided.vote_id is None else decided.title
 
 
 def lock_draft(decided: ItemDecision) -> None:
