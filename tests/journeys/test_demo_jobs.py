@@ -111,6 +111,7 @@ def circulate_minutes(petra, house):
     petra.press("button", "Use the sample file")
     petra.press("button", "All present")
     petra.press("button", "Decision: The board decided")
+    petra.choose("What did this decide", 2)
     petra.choose("Agenda item", 2)
     petra.press("button", "Task: Action")
     petra.press("checkbox", "All of these people are allowed to read what I am sending")

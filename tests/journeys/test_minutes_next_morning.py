@@ -33,7 +33,7 @@ def met_yesterday(house):
 
 
 @pytest.mark.ci
-def test_eighteen_presses_and_one_by_the_chair(house, visitor):
+def test_twenty_presses_and_one_by_the_chair(house, visitor):
     meeting, names = met_yesterday(house)
     petra = visitor().sign_in("Petra Lund")
     page = petra.goto(f"/meetings/{meeting}/minutes/upload")
@@ -57,6 +57,10 @@ def test_eighteen_presses_and_one_by_the_chair(house, visitor):
         if name.startswith("Task"):
             with page.expect_response(lambda answer: answer.status == 204):
                 page.get_by_role("group", name=name).get_by_role("checkbox", name=names[1]).check()
+        else:
+            # An application waits for the board, so each decision is asked whether it was about that.
+            with page.expect_response(lambda answer: answer.status == 204):
+                page.get_by_role("group", name=name).get_by_label("What did this decide?").select_option("none")
         with page.expect_response(lambda answer: answer.status == 204):
             choice.select_option(index=item)
 
