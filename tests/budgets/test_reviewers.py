@@ -160,6 +160,18 @@ def test_a_budget_that_was_adopted_on_paper_is_reviewed_too(small, office):
     Mailbox().one("review-started", to=small.liaison.email).says("Fairs", "Office")
 
 
+def test_a_draft_from_before_its_ministry_was_added_is_saved_again_before_it_is_recorded(small, office):
+    db.session.execute(update(Department).values(ended_on=today_here(), name="Instituto Antiguo"))
+    sent_back(office, pasted(office, "Ministry grant"))
+    added = factories.department("economia", "Secretaría de Economía").id
+    taken = {"body": small.assembly_id, "decided_on": today_here().isoformat(), "minutes": b"It was adopted."}
+    taken |= {"kind": "budget", "draft": find_draft(2027).id}
+    assert "may include a grant from Secretaría de Economía" in refusal(paper.enter(office, **taken))
+    sent_back(office, office.get(DRAFT))
+    paper.record(office, small.chair.client(), **taken)
+    assert set(db.session.scalars(select(Review.department_id))) == {added}
+
+
 def test_an_amended_line_keeps_its_reviewer(small, office):
     sent_back(office, pasted(office, "Ministry grant"))
     [row] = [row for row in find_draft(2027).text.splitlines() if "Fairs" in row]

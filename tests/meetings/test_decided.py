@@ -372,15 +372,16 @@ def test_a_budget_needs_a_quorum(house, people):
 
 
 @pytest.mark.parametrize(
-    ("terms", "title", "absent", "said"),
+    ("how_held", "said"),
     [
-        (Terms(), "Fee scale", ["Owen"], "no record that this wording was sent"),
-        (Terms(notice_days=7), "Fee scale", ["Owen"], "This cannot take effect"),
-        (Terms(), "Any other business", ["Owen"], "This cannot take effect"),
-        (Terms(), "Any other business", [], "without the required notice. This will be noted"),
+        ((Terms(), "Fee scale", ["Owen"]), "no record that this wording was sent"),
+        ((Terms(notice_days=7), "Fee scale", ["Owen"]), "This cannot take effect"),
+        ((Terms(), "Any other business", ["Owen"]), "This cannot take effect"),
+        ((Terms(), "Any other business", []), "without the required notice. This will be noted"),
     ],
 )
-def test_govern_checks_the_notice_that_it_sent(house, people, terms, title, absent, said):  # noqa: PLR0913, PLR0917 - a table
+def test_govern_checks_the_notice_that_it_sent(house, people, how_held, said):
+    terms, title, absent = how_held
     store_version(house["staff"], replace(rule_draft(house.board, "ordinary-board", simple(quorum=HALF)), terms=terms))
     meeting, item = held(house)
     get_item(item).title = title

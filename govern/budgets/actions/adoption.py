@@ -9,6 +9,7 @@ from govern.budgets.models import Booking, Budget, Order
 from govern.budgets.queries.limits import check_subjects
 from govern.budgets.queries.motions import lines_of, list_undecided, year_of
 from govern.budgets.queries.plans import LAST_DECLARED_FIRST
+from govern.budgets.queries.reviewers import check_grants_reviewed
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.errors import RuleBrokenError
@@ -50,9 +51,11 @@ def _find_last_decision(year: int) -> Decision | None:
 def _check(motion_id: int, _body: Body, day: date) -> None:
     motion = get_motion(motion_id)
     check_not_older(day, _find_last_decision(year_of(motion)))
-    # The past is recorded as it was. Since then, no way of deciding gets around the limits of a fund.
+    # The past is recorded as it was. Since then, no way of deciding gets around a fund's limits or a review.
     if day >= get_set_up_day():
-        check_subjects(motion, lines_of(motion_id), ())
+        lines = lines_of(motion_id)
+        check_subjects(motion, lines, ())
+        check_grants_reviewed(motion, lines)
 
 
 def _check_unused(motion_id: int, decision: Decision) -> None:

@@ -8,6 +8,7 @@ from govern.budgets.queries.plans import list_planned, overlaid
 from govern.budgets.rules.income import Income, split_income
 from govern.budgets.rules.reviewers import list_general_funders, list_rows_of_unknown_ministries, list_without_share
 from govern.kernel.currency import Money
+from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, get_department_by_id, list_payers, today_here
@@ -52,26 +53,40 @@ def say_unknown_ministries(income: Income | None, payers: Sequence[Department]) 
 def say_unreviewed_grants(motion: Motion, subjects: Sequence[SubjectDraft]) -> list[str]:
     """Say what to do about each such grant: one that an amendment named, or whose department was added later."""
     lines = [subject for subject in subjects if subject.kind == BUDGET_LINE]
-    if not lines:
-        return []
-    year = year_of(motion)
-    income = _find_income(motion)
-    if income is None or not income.may_hold_grants:
+    income = _find_income_with_grants(motion) if lines else None
+    if income is None:
         return []
     payers = list_payers(ended=True)
-    year_lines = overlaid(list_planned(year, today_here()), lines)
+    return say_unknown_ministries(income, payers) + _say_unasked(motion, lines, income, payers)
+
+
+def check_grants_reviewed(motion: Motion, lines: Sequence[SubjectDraft]) -> None:
+    """Refuse to record the adoption of a budget that a department which may pay for it would not review."""
+    income = _find_income_with_grants(motion)
+    if income is not None and (sentences := _say_unasked(motion, lines, income, list_payers(ended=True))):
+        raise RuleBrokenError(*sentences)
+
+
+def _find_income_with_grants(motion: Motion) -> Income | None:
+    income = split_income(motion.text, get_cluster().currency).income or find_adopted_income(year_of(motion))
+    return income if income is not None and income.may_hold_grants else None
+
+
+def _say_unasked(
+    motion: Motion, lines: Sequence[SubjectDraft], income: Income, payers: Sequence[Department]
+) -> list[str]:
+    year_lines = overlaid(list_planned(year_of(motion), today_here()), lines)
     granting = list_general_funders(income, payers, year_lines)
     unasked = []
     for payer in list_without_share(payers, year_lines):
         may_pay = payer in granting or (income.unclaimed and income.leaves_open(payer.code))
         if may_pay and not any(payer.id in line.shares for line in lines):
             unasked.append(payer.name)
-    sentences = say_unknown_ministries(income, payers)
-    if unasked:
-        sentences.append(
-            _(
-                "The income may include a grant from %(names)s. Edit the draft, check which row includes it, and save.",
-                names=unasked,
-            )
+    if not unasked:
+        return []
+    return [
+        _(
+            "The income may include a grant from %(names)s. Edit the draft, check which row includes it, and save.",
+            names=unasked,
         )
-    return sentences
+    ]

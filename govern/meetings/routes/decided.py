@@ -54,8 +54,12 @@ def new_decided(agenda_item: AgendaItem) -> Response:
     item = agenda_item
     form = DecidedForm()
     matters = _list_matters(item)
-    own = [matter.key for matter in matters if matter.item_id == item.id]
-    form.offer_matters({matter.key: matter.title for matter in matters}, own[0] if len(own) == 1 else "")
+    titles = {matter.key: matter.title for matter in matters}
+    under_item = [matter.key for matter in matters if matter.item_id == item.id]
+    if len(under_item) == 1:
+        form.offer_matters(titles, chosen=under_item[0])
+    else:
+        form.offer_matters(titles)
     form.offer_replaceable(list_replaceable(item.meeting_id), is_new=True)
     rules = _offer_rules(form, item)
 

@@ -62,9 +62,7 @@ def confirm(actor: Actor, paper_vote: PaperVote, *, seen: str | None = None) -> 
             decision = add_to_register(actor, entry, _choose_rule("ordinary", entry.body_id, rules).id)
         if len(entries) == 1:
             _gather_documents(actor, paper_vote, decision)
-    # The notice of a review says that the decision is adopted.
-    notified_ids = list_notified(entries[0].decision_id or 0) if entries else set()
-    paper_votes.tell_members(paper_vote, [reader for reader in readers if reader.user.id not in notified_ids])
+    paper_votes.tell_members(paper_vote, without_reviewers(readers, paper_vote))
     tell_asker_of_agreement(actor, request)
 
 
@@ -81,6 +79,17 @@ def list_readers(actor: Actor, paper_vote: PaperVote) -> list[Reader]:
             roles.add(Role.TREASURER)
         others += list_holders(roles, today_here())
     return paper_votes.list_people_to_tell(kept_by, [user for user in others if user.id != actor.user_id])
+
+
+def without_reviewers(readers: Sequence[Reader], paper_vote: PaperVote) -> list[Reader]:
+    """Leave out the liaisons who were asked to review it: the review tells them of its adoption, and of its end."""
+    if not readers:
+        return []
+    notified_ids: set[int] = set()
+    for entry in list_entries(paper_vote):
+        if entry.decision_id is not None:
+            notified_ids |= list_notified(entry.decision_id)
+    return [reader for reader in readers if reader.user.id not in notified_ids]
 
 
 def drop(actor: Actor, paper_vote: PaperVote) -> None:

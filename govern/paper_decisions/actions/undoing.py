@@ -12,7 +12,7 @@ from govern.meetings.models import ItemDecision
 from govern.meetings.queries.decided import find_decided
 from govern.meetings.queries.decided_corrections import find_correction
 from govern.meetings.rules.lifecycle import MinutesState
-from govern.paper_decisions.actions.confirming import check_reads_all, list_readers
+from govern.paper_decisions.actions.confirming import check_reads_all, list_readers, without_reviewers
 from govern.paper_decisions.actions.entering import lock_numbers
 from govern.paper_decisions.actions.register import remove_from_register
 from govern.paper_decisions.queries import find_relied_on, list_drafts_of, list_entries, must_stay_in_register
@@ -20,7 +20,6 @@ from govern.paper_decisions.second_person import describe_paper_request
 from govern.paper_decisions.signals import taken_back
 from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
 from govern.people.bodies.rules import BodyKind
-from govern.reviews.mails.notices import list_notified
 from govern.second_person import check_asked, check_second_person
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, translated_for
@@ -115,8 +114,7 @@ def _list_who_was_told(actor: Actor, paper_vote: PaperVote, decided: ItemDecisio
     if paper_vote.earlier:
         return []
     if decided is None:
-        notified_ids = list_notified(list_entries(paper_vote)[0].decision_id or 0)
-        return [reader for reader in list_readers(actor, paper_vote) if reader.user.id not in notified_ids]
+        return without_reviewers(list_readers(actor, paper_vote), paper_vote)
     # An annulment tells the body itself, and the chair.
     if not decided.result.binds_members or decided.item.body_kind is BodyKind.ASSEMBLY:
         return []
